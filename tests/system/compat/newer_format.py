@@ -9,6 +9,7 @@ import subprocess
 import sys
 
 from clientlib import BUILD, DEADLINE, check, run
+from releaselib import release_build
 from samplelib import SampleLab, expect, tree, unpack
 
 # It ends without a checkpoint, as after kill -9.
@@ -71,7 +72,9 @@ def profiles(lab, facts):
     bob = lab.person('bob')
     expect(bob, facts['bob'], is_alone=True)
     bob.stop()
-    edit(lab.path('bob/format'), b'7\n', b'8\n')
+    refuses(lab, [release_build() + '/p2ptui', '--no-config', '--state-dir', bob.state, '-l',
+                  '127.0.0.1:0', '-c', 'show_downloads'], 'p2ptui', '0.10, on an upgraded profile')
+    edit(lab.path('bob/format'), b'8\n', b'9\n')
     os.makedirs(lab.path('bob/items/.new-0'))  # a start would clean it away
     profile_is_refused(lab, 'bob', 'a newer profile')
 

@@ -105,7 +105,7 @@ class Trial:
         return {**files, **self.rows()}
 
     def recovers(self, what: str) -> None:
-        if crashlib.read(self.state / 'format') != b'7\n':
+        if crashlib.read(self.state / 'format') != b'8\n':
             self.compare(self.rows(), self.old_rows, what + ', for an older release')
         self.finish()
         self.compare(self.contents(), self.wanted, what)

@@ -95,8 +95,9 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 
 /* The number of the profile's format. A release refuses a profile with a higher
  * number than it knows, so that it cannot misread newer rows. Raise it once in
- * each release that adds a step to upgrade/upgrade.c. */
-enum { PROFILE_FORMAT = 7 };
+ * each release that adds a step to upgrade/upgrade.c, or stores something that
+ * the previous release must not ignore. */
+enum { PROFILE_FORMAT = 8 };
 
 /* Returns the number in DIR/format, 0 if the file is missing (release 0.1 wrote
  * none) or too large, -1 if its content is damaged, or an error code below -1
