@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* lossydisk: preloaded into a program, it makes one call that writes or syncs
- * fail. The file $LOSSYDISK holds a struct plan, which a test changes in place.
+ * fail. The file $LOSSYDISK holds a struct plan, which a test changes in place,
+ * under flock().
  *
  * As in Linux, a failed sync or close drops the file's unsynced data, is
  * reported once, and leaves the data readable. The real file stands for the
@@ -19,6 +20,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -38,20 +40,20 @@ struct plan {
 enum effect { WRITE, SYNC, OTHER };
 
 static struct plan *plan;
-static int log_fd;
+static int plan_fd, log_fd;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
 __attribute__((constructor)) static void map_plan(void)
 {
     const char *path = getenv("LOSSYDISK");
-    int fd = path == NULL ? -1 : open(path, O_RDWR | O_CLOEXEC);
     char name[PATH_MAX];
 
-    plan = mmap(NULL, sizeof *plan, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    plan_fd = path == NULL ? -1 : open(path, O_RDWR | O_CLOEXEC);
+    plan = mmap(NULL, sizeof *plan, PROT_READ | PROT_WRITE, MAP_SHARED, plan_fd,
+                0);
     if (plan == MAP_FAILED) {
         abort();
     }
-    syscall(SYS_close, fd);
     snprintf(name, sizeof name, "%s.log", path);
     log_fd = open(name, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
 }
@@ -77,19 +79,33 @@ static bool is_in_area(int fd, const char *path)
             strstr(target, plan->area) != NULL);
 }
 
-/* Under the lock. */
-static bool fails(const char *call, int fd, const char *path)
+/* Count the call, and return its error number or 0. */
+static int follow_plan(const char *call, int fd, const char *path)
 {
     if (plan->countdown != 0 && strstr(call, plan->kind) != NULL &&
         is_in_area(fd, path) &&
         (plan->countdown < 0 || --plan->countdown == 0)) {
         snprintf(plan->call, sizeof plan->call, "%s", call);
     } else if (!plan->lasts || plan->failures == 0) {
-        return false;
+        return 0;
     }
     plan->failures++;
-    errno = (int)plan->error;
-    return true;
+    return (int)plan->error;
+}
+
+/* Called under `lock`. The file lock keeps the test out: if it cleared the
+ * countdown between its test and its decrement, all later calls would fail. */
+static bool fails(const char *call, int fd, const char *path)
+{
+    const int before = errno;
+    int error;
+
+    while (flock(plan_fd, LOCK_EX) < 0 && errno == EINTR) {
+    }
+    error = follow_plan(call, fd, path);
+    flock(plan_fd, LOCK_UN);
+    errno = error != 0 ? error : before;
+    return error != 0;
 }
 
 /* Files and directories, but not the program's own output. */

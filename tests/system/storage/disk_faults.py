@@ -5,6 +5,7 @@ download and a copy. Success is never reported with wrong bytes on the disk, and
 a second try ends right. tests/lib/lossydisk.c says what a failure destroys."""
 import collections
 import errno
+import fcntl
 import itertools
 import os
 import struct
@@ -62,17 +63,16 @@ class Disk:
         member.start()
 
     def fail(self, turn, kind='', area='', error=errno.EIO, lasts=False):
+        """Returns the call that failed under the plan before, or ''."""
         with open(self.path, 'r+b') as f:
+            fcntl.flock(f, fcntl.LOCK_EX)
+            call = PLAN.unpack(f.read())[-2].rstrip(b'\0').decode()
+            f.seek(0)
             f.write(PLAN.pack(turn, error, lasts, 0, kind.encode(), b'', area.encode()))
-
-    def failed_call(self):
-        with open(self.path, 'rb') as f:
-            return PLAN.unpack(f.read())[-2].rstrip(b'\0').decode()
+        return call
 
     def repair(self):
-        call = self.failed_call()
-        self.fail(0)
-        return call
+        return self.fail(0)
 
     def replay(self):
         for line in self.log.readlines():

@@ -15,6 +15,7 @@ Without seeds it plays a few, and checks that planted faults are found.
 """
 import collections
 import errno
+import fcntl
 import hashlib
 import os
 import random
@@ -120,6 +121,7 @@ class Computer:
     def plan_fault(self, turn: int = 0, kind: str = '', error: int = 0) -> bool:
         """Let one call on this folder fail. Returns whether the plan before has struck."""
         with open(self.client.state + '.disk', 'r+b') as f:
+            fcntl.flock(f, fcntl.LOCK_EX)
             has_struck = DISK_PLAN.unpack(f.read())[3] > 0
             f.seek(0)
             f.write(DISK_PLAN.pack(turn, error, 0, 0, kind.encode(), b'', self.item.encode()))
