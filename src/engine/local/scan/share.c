@@ -37,6 +37,7 @@
 #include "engine/local/scan/spared.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/scan/tree_entries.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -554,13 +555,6 @@ static void chunk_work(void *arg)
 
 /* ---- On workers: the end ------------------------------------------------ */
 
-static const struct manifest_file *known_file(const struct share *s,
-                                              const struct tree_file *f)
-{
-    return f->source > 0 ? &s->known->record->manifest->files[f->source - 1]
-                         : NULL;
-}
-
 /* Leaves that cannot be read are left as holes, and made when a peer asks. */
 static int copy_leaves(const struct share *s, int fd, uint64_t size,
                        uint64_t from, uint64_t to)
@@ -607,69 +601,6 @@ static int gather_leaves(struct share *s, struct err *e)
                   : 0;
 }
 
-static const char *or_else(const char *standin, const char *path)
-{
-    return standin != NULL ? standin : path;
-}
-
-/* A directory with only a file of its own name would be read as that file. */
-static void tell_apart(struct tree *t, const char *name)
-{
-    struct tree_file *f = &t->files[0];
-
-    if (t->is_directory && t->count == 1 && t->extra_count == 0 &&
-        strcmp(or_else(f->standin, f->path), name) == 0) {
-        free(f->standin);
-        f->standin = name_escape_hashed(f->path);
-    }
-}
-
-static void fill_source(const struct share *s, const char *name,
-                        struct manifest_source_file *files, uint8_t **layers)
-{
-    size_t i;
-
-    for (i = 0; i < s->tree.count; i++) {
-        const struct tree_file *f = &s->tree.files[i];
-        const struct manifest_file *old = known_file(s, f);
-        uint8_t(*hashes)[32] = s->hashes + f->first_piece;
-        uint32_t count =
-            (uint32_t)piece_count_for(f->stamp.size, s->piece_length);
-
-        files[i].path =
-            s->tree.is_directory ? or_else(f->standin, f->path) : name;
-        files[i].true_path = f->standin != NULL ? f->path : NULL;
-        files[i].has_mtime = true;
-        files[i].mtime = f->mtime;
-        files[i].is_executable = f->is_executable;
-        files[i].size = f->stamp.size;
-        files[i].piece_count = count;
-        if (f->piece_count > 0) {
-            merkle_file_root((const merkle_hash *)hashes, f->piece_count,
-                             f->stamp.size, s->piece_length, files[i].root);
-        }
-        files[i].layer = f->piece_count > 1 ? hashes[0] : NULL;
-        if (old != NULL) {
-            files[i].layer = count > 1 ? old->layer : NULL;
-            memcpy(files[i].root, old->root, sizeof old->root);
-        }
-        if (old != NULL && count > 1 && count < old->piece_count) {
-            layers[i] = hash_reuse_layer(s->known, old, s->piece_length);
-            files[i].layer = layers[i];
-        }
-    }
-    for (i = 0; i < s->tree.extra_count; i++) {
-        struct manifest_source_file *to = &files[s->tree.count + i];
-        const struct tree_extra *x = &s->tree.extras[i];
-
-        to->path = or_else(x->standin, x->path);
-        to->true_path = x->standin != NULL ? x->path : NULL;
-        to->link = or_else(x->target_standin, x->target);
-        to->true_link = x->target_standin != NULL ? x->target : NULL;
-        to->is_directory = to->link == NULL;
-    }
-}
-
 /* Of a served file that is not simply called by it: one in a subdirectory, or
  * one whose own name was taken by such a file. */
 static const char *served_path(const struct share *s)
@@ -712,9 +643,8 @@ static void build_manifest(struct share *s, struct err *e)
         .file_count = s->tree.count + s->tree.extra_count,
     };
 
-    tell_apart(&s->tree, name);
     source.files = mem_calloc(source.file_count, sizeof *source.files);
-    fill_source(s, name, source.files, layers);
+    tree_entries_fill(&s->tree, s->known, s->hashes, &source, layers);
     (void)manifest_build(&source, &engine_hasher, &s->manifest, e);
     for (size_t i = 0; i < s->tree.count; i++) {
         free(layers[i]);
