@@ -9,7 +9,7 @@
 #include "util/hex.h"
 #include "util/mem.h"
 
-enum { HEAD = PASSKEY_ID + PUBKEY_SIZE - 1, DER_MAX = 72 };
+enum { HEAD = PASSKEY_ID + PUBKEY_SIZE - 1, DER_MAX = 72, DER_SEQUENCE = 0x30 };
 
 static char *statement(const char *group_id)
 {
@@ -43,6 +43,10 @@ bool passkey_read(const char *word, struct passkey *out)
 
     if (length <= HEAD || size > DER_MAX ||
         hex_decode(word + HEAD, der, size) < 0) {
+        return false;
+    }
+    /* Scans ask about every small file of digits, and verifying is slow. */
+    if (size < 2 || der[0] != DER_SEQUENCE || der[1] != size - 2) {
         return false;
     }
     memset(out, 0, sizeof(*out));

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "../lib/faultyread.h"
 #include "../lib/sample.h"
@@ -139,11 +140,60 @@ static void failed_read_is_not_a_missing_row(void **state)
     check_failed_reads(rules_follow_move);
 }
 
+#define PEM(label) "-----BEGIN " label "-----\nAAAA\n-----END " label "-----\n"
+
+static void rules_is_key_by_first_blocks(void **state)
+{
+    static const char *const keys[] = {
+        PEM("PRIVATE KEY"),
+        PEM("ENCRYPTED PRIVATE KEY"),
+        PEM("RSA PRIVATE KEY"),
+        PEM("DSA PRIVATE KEY"),
+        PEM("OPENSSH PRIVATE KEY"),
+        PEM("PGP PRIVATE KEY BLOCK"),
+        PEM("EC PARAMETERS") PEM("EC PRIVATE KEY"),
+        PEM("CERTIFICATE") "\n" PEM("CERTIFICATE") PEM("PRIVATE KEY"),
+        "\xef\xbb\xbf\r\n  -----BEGIN PRIVATE KEY-----\r\nAAAA\r\n",
+        "Bag Attributes\nsubject=CN = a\n" PEM(
+            "CERTIFICATE") "Key Attributes: <No Attributes>\n" PEM("PRIVATE "
+                                                                   "KEY"),
+    };
+    static const char *const others[] = {
+        "",
+        "-----BEGIN ",
+        "Bag Attributes of a PRIVATE KEY",
+        "ssh-ed25519 AAAA PRIVATE KEY",
+        PEM("PUBLIC KEY"),
+        PEM("PGP PUBLIC KEY BLOCK"),
+        PEM("CERTIFICATE") PEM("CERTIFICATE"),
+        "-----BEGIN PGP SIGNED MESSAGE-----\nKeep your PRIVATE KEY safe.\n",
+        "key = '''\n" PEM("PRIVATE KEY"),
+        PEM("CERTIFICATE") "And its key:\n" PEM("PRIVATE KEY"),
+    };
+    char utf16[2 + 2 * sizeof PEM("PRIVATE KEY")] = "\xff\xfe";
+    char digits[240];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        assert_true(rules_is_key(keys[i], strlen(keys[i])));
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        assert_false(rules_is_key(others[i], strlen(others[i])));
+    }
+    for (size_t i = 0; keys[0][i] != '\0'; i++) {
+        utf16[2 + 2 * i] = keys[0][i];
+    }
+    assert_true(rules_is_key(utf16, sizeof utf16));
+    memset(digits, '3', sizeof digits);
+    assert_false(rules_is_key(digits, sizeof digits));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rules_judge_takes_the_first_row),
         cmocka_unit_test(rules_lies_in_secret_by_name),
+        cmocka_unit_test(rules_is_key_by_first_blocks),
         cmocka_unit_test(failed_read_is_not_a_missing_row),
     };
 

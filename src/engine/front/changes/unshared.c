@@ -267,18 +267,21 @@ static bool is_forbidden(const struct unshared *u, const char *path)
     return is;
 }
 
+/* The second question makes the rules read the file, which may be a key now. */
+static bool is_held_back(struct rules *rules, const char *path)
+{
+    return rules_ask_private(rules, path, false, true) ==
+               LEFTOUT_STILL_PUBLISHED ||
+           rules_ask_private(rules, path, false, false) == LEFTOUT_SECRET;
+}
+
 /* The comparison takes every published path, so the rules are asked whether
  * they would hold back its change. */
 static void add_own_change(const struct unshared_pass *p, struct rules *rules,
                            const char *path, enum change_kind kind)
 {
-    const enum leftout_cause held =
-        rules != NULL && kind == CHANGE_CHANGED
-            ? rules_ask_private(rules, path, false, true)
-            : LEFTOUT_NONE;
-
-    if (held == LEFTOUT_STILL_PUBLISHED) {
-        judge(p, rules, path, held);
+    if (rules != NULL && kind == CHANGE_CHANGED && is_held_back(rules, path)) {
+        judge(p, rules, path, LEFTOUT_STILL_PUBLISHED);
     } else {
         judge(p, kind == CHANGE_NEW ? rules : NULL, path,
               is_forbidden(p->u, path) ? LEFTOUT_PERMISSION : p->u->cause);

@@ -180,13 +180,21 @@ static int replace_patterns(struct strays *s, const char *top)
     return rv < 0 ? rv : versionignore_restore(s->job, s->record);
 }
 
+/* Only a file that the version lacks can be removed. */
+static bool must_read(void *strays, const char *path)
+{
+    return map_get_text(((const struct strays *)strays)->wanted, path) == NULL;
+}
+
 static int scan(struct strays *s, const char *top)
 {
     struct versionjob *j = s->job;
-    const struct tree_setup setup = {
-        .path = top,
-        .rules = {.db = j->db, .downloads = j->downloads},
-        .cancel = &j->task.is_stopped};
+    const struct tree_setup setup = {.path = top,
+                                     .rules = {.db = j->db,
+                                               .downloads = j->downloads,
+                                               .must_read = must_read,
+                                               .arg = s},
+                                     .cancel = &j->task.is_stopped};
 
     for (int scans = 0; scans < SCANS_MAX; scans++) {
         int rv = tree_scan(&s->tree, &setup, &j->err);

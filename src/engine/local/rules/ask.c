@@ -15,6 +15,7 @@
 #include "engine/local/rules/downloads.h"
 #include "engine/local/rules/findings.h"
 #include "engine/local/rules/former.h"
+#include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
 #include "engine/local/rules/outers.h"
@@ -304,6 +305,11 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
                               x->name, HASH_TOUCHED) != OWNER_USER;
     cause = decide(r, x->path, &f);
+    if (cause == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
+        x->status.st_size <= RULES_KEY_FILE_MAX &&
+        key_files_match(r, x->path)) {
+        return rules_ask_key(r, x->path);
+    }
     if (cause == LEFTOUT_NONE && is_directory) {
         cause = look_into(r, x, &f);
     }
@@ -336,6 +342,34 @@ enum leftout_cause rules_ask_outward(struct rules *r, const char *path)
     return cause;
 }
 
+/* Source trees have keys for their tests, so unlike other secrets, a key is
+ * included by a wildcard too. */
+static bool includes_key(struct rules *r, const char *path)
+{
+    bool includes = lines_match(r, path, false).is_included;
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        char *outer_path = mem_join(o->inside, path);
+
+        includes |= lines_match(o->rules, outer_path, false).is_included;
+        free(outer_path);
+    }
+    return includes;
+}
+
+enum leftout_cause rules_ask_key(struct rules *r, const char *path)
+{
+    struct rules_facts f = {.is_secret = !includes_key(r, path),
+                            .is_required = is_required(r, path)};
+    const enum leftout_cause cause = decide(r, path, &f);
+
+    key_files_add(r, path);
+    findings_add(
+        r, path, cause,
+        &(struct rules_match){.is_secret = true, .length = strlen(path)});
+    return cause;
+}
+
 enum leftout_cause rules_ask_path(struct rules *r, const char *path)
 {
     enum leftout_cause cause = LEFTOUT_NONE;
@@ -360,8 +394,13 @@ enum leftout_cause rules_ask_private(struct rules *r, const char *path,
 {
     const struct rules_match m = match(r, path, is_directory);
     struct rules_facts f = examine_privacy(r, path, is_directory, &m);
+    const bool may_be_key =
+        !is_directory && (!is_published || key_files_has(r, path));
 
     f.is_published = is_published;
+    if (may_be_key && rules_judge(&f) == LEFTOUT_NONE) {
+        f.is_secret = key_files_match(r, path) && !includes_key(r, path);
+    }
     return rules_judge(&f);
 }
 

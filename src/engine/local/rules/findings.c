@@ -246,6 +246,9 @@ void rules_report(const struct rules *r, struct leftout *out)
     size_t cursor = 0;
     char *key = NULL;
 
+    while (out->advice_count > 0) {
+        free(out->advice[--out->advice_count].text);
+    }
     while ((message = rules_rows_next(r->findings, &cursor, &key)) != NULL) {
         const enum finding_kind kind = kind_of(key);
 
@@ -295,6 +298,9 @@ bool rules_store_verdicts(struct rules *r, bool is_whole)
         return false;
     }
     oldlines_store(r, is_whole);
+    if (is_whole) {
+        rules_store_key_check(r);
+    }
     (void)rules_rows_load(
         &stored, r->setup.db,
         mem_printf(FINDING_PREFIX "%s\n%s//", r->setup.group, r->top));

@@ -77,6 +77,15 @@ bool rules_has_finding(enum leftout_cause cause);
  * secret, such as .ssh. */
 bool rules_lies_in_secret(const char *path);
 
+/* A larger file never counts as a private key. */
+enum { RULES_KEY_FILE_MAX = 64 * 1024 };
+
+/* Whether a file that begins with these bytes is a private key. The caller
+ * passes the whole file, or at least 16 KiB. */
+bool rules_is_key(const void *content, size_t size);
+/* The same for a file on disk; false if it cannot be read. Blocks. */
+bool rules_holds_key(int directory, const char *path);
+
 /* ---- A folder's rules ---------------------------------------------------- */
 
 /* The state of a folder's .p2pignore. The values are stored. */
@@ -122,6 +131,9 @@ struct rules_setup {
     /* Whether a hidden entry was published in a directory that has since been
      * renamed. */
     bool (*has_moved)(void *arg, const char *path);
+    /* Whether a small file must be opened to look for a private key. If this is
+     * NULL, the files that are not published are opened. */
+    bool (*must_read)(void *arg, const char *path);
     void *arg;
 };
 
@@ -148,10 +160,16 @@ enum leftout_cause rules_ask_empty(struct rules *r, const char *directory);
 /* The verdict on an entry that rules_ask() has accepted, and that turns out to
  * be a link out of the folder. */
 enum leftout_cause rules_ask_outward(struct rules *r, const char *path);
+/* The verdict on a file that rules_ask() has accepted, and that turns out to
+ * hold a private key. */
+enum leftout_cause rules_ask_key(struct rules *r, const char *path);
+/* Whether the published file at `path` was a key, or has never been checked. */
+bool rules_may_have_published_key(const struct rules *r, const char *path);
 /* The verdict on a file that need not exist, and on the directories above
  * it. */
 enum leftout_cause rules_ask_path(struct rules *r, const char *path);
-/* The verdict by privacy alone, on `path` and the directories above it. */
+/* The verdict by privacy alone, on `path` and the directories above it. A file
+ * that is not published is opened, to look for a private key. */
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published);
 
@@ -180,7 +198,7 @@ void rules_note(struct rules *r, const char *path, enum leftout_cause cause);
  * `is_published` answers. */
 bool rules_need_previous(const struct rules *r);
 
-/* Fill in the advice of `out` after a walk. */
+/* Replace the advice of `out` after a walk. */
 void rules_report(const struct rules *r, struct leftout *out);
 
 /* Store the nested patterns that a walk has met, so that they outlast their
@@ -198,6 +216,13 @@ bool rules_were_stored(const struct rules *r);
 /* Whether it has by now. Any thread. */
 bool rules_have_verdicts(struct profiledb *db, const char *group,
                          const char *top);
+
+/* Record that all published files have been checked for private keys.
+ * rules_store_verdicts() does so after a whole walk. */
+void rules_store_key_check(struct rules *r);
+/* Whether that is recorded. Any thread. */
+bool rules_have_key_check(struct profiledb *db, const char *group,
+                          const char *top);
 
 /* A finding is a verdict that needs the user's attention until a later scan
  * ends it. */

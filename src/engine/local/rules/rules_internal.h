@@ -101,8 +101,10 @@ struct rules {
     struct map *directories; /* path -> struct rules_directory */
     struct rules_directory *root, *last_used;
     size_t nested_bytes;
-    struct rules_rows nested;  /* lastnested.c */
-    struct map *nested_paths;  /* directory -> a value of `nested` */
+    struct rules_rows nested; /* lastnested.c */
+    struct map *nested_paths; /* directory -> a value of `nested` */
+    struct rules_rows keys;   /* key_files.c */
+    bool has_checked_keys;
     struct rules_rows old;     /* oldlines.c */
     struct rules_rows hidden;  /* moved.c */
     struct map *hidden_names;  /* name -> the stored entries that have it */

@@ -11,6 +11,7 @@
 #include "engine/local/rules/carried.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/downloads.h"
+#include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/moved.h"
@@ -44,6 +45,7 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     directories_open(r);
     patterns_open(r);
     carried_open(r);
+    key_files_open(r);
     rv = oldlines_open(r);
     rv = lastnested_open(r) < 0 ? P2P_EIO : rv;
     rv = moved_open(r) < 0 ? P2P_EIO : rv;
@@ -105,6 +107,7 @@ void rules_free(struct rules *r)
     map_free(r->former_folders, free_folder);
     carried_close(r);
     moved_close(r);
+    rules_rows_close(&r->keys);
     rules_rows_close(&r->old);
     rules_rows_close(&r->nested);
     map_free(r->nested_paths, NULL);

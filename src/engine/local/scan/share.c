@@ -31,6 +31,7 @@
 #include "engine/local/index/bitrot.h"
 #include "engine/local/scan/extent.h"
 #include "engine/local/scan/hash_reuse.h"
+#include "engine/local/scan/key_check.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/renamed_item.h"
@@ -62,6 +63,9 @@ enum {
     CHUNK_PIECES = 64,             /* of small files, each opened */
     PROGRESS_MS = 250,
 };
+
+_Static_assert((int)RULES_KEY_FILE_MAX <= (int)DISK_BUFFER,
+               "hash_one() looks for a key in the buffer of a single read");
 
 struct share {
     atomic_uint refs; /* jobs under way */
@@ -249,6 +253,14 @@ static bool has_moved(void *arg, const char *path)
     return hash_reuse_has_moved(s->known, s->path, path);
 }
 
+/* Hashing looks for private keys, so that no file is opened twice. */
+static bool must_read(void *arg, const char *path)
+{
+    (void)arg;
+    (void)path;
+    return false;
+}
+
 static struct rules_setup choose_rules(struct share *s)
 {
     const bool is_automatic = s->watch.recent != NULL;
@@ -268,6 +280,7 @@ static struct rules_setup choose_rules(struct share *s)
         .detects_edits = true,
         .is_published = is_published,
         .has_moved = is_automatic ? has_moved : NULL,
+        .must_read = must_read,
         .arg = s};
 }
 
@@ -488,14 +501,20 @@ static int fail_reading(struct share *s, size_t file, int code, struct err *e)
 static int hash_one(struct share *s, size_t file, int fd, uint32_t piece,
                     struct chunk *c)
 {
-    const struct tree_file *f = &s->tree.files[file];
+    struct tree_file *f = &s->tree.files[file];
     uint64_t offset = (uint64_t)(piece - f->first_piece) * s->piece_length;
     uint64_t rest = f->stamp.size - offset;
     uint32_t length = rest < s->piece_length ? (uint32_t)rest : s->piece_length;
     uint32_t count = (length - 1) / MERKLE_BLOCK + 1;
     uint8_t(*leaves)[32] = mem_calloc(count, sizeof *leaves);
-    int rv = hash_piece(s, fd, offset, length, leaves);
+    uint8_t *content = disk_scratch();
+    int rv;
 
+    content[0] = '\0'; /* a hole is hashed without being read */
+    rv = hash_piece(s, fd, offset, length, leaves);
+    if (rv == 0 && offset == 0 && f->stamp.size <= RULES_KEY_FILE_MAX) {
+        f->is_key = rules_is_key(content, length);
+    }
     if (rv < 0) {
         rv = fail_reading(s, file, rv, &c->err);
     } else {
@@ -707,6 +726,23 @@ static int keep_entries(struct share *s, struct err *e)
                : rv;
 }
 
+static struct key_check plan_key_check(const struct share *s)
+{
+    return (struct key_check){.db = s->db,
+                              .group = s->group,
+                              .base = has_base(s) ? s->known->record : NULL,
+                              .served = s->top};
+}
+
+static int drop_keys(struct share *s, struct err *e)
+{
+    const struct key_check k = plan_key_check(s);
+    const int rv = s->tree.is_directory ? key_check_folder(&k, &s->tree, e) : 0;
+
+    s->is_all_known &= rv == 0;
+    return rv < 0 ? rv : 0;
+}
+
 static void finish_work(void *arg)
 {
     struct chunk *c = arg;
@@ -716,13 +752,19 @@ static void finish_work(void *arg)
         return;
     }
     hold_decayed(s);
-    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
+    if (tree_finish(&s->tree, &c->err) == 0 && drop_keys(s, &c->err) == 0 &&
+        keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             hash_reuse_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
         } else {
             build_manifest(s, &c->err);
         }
+    }
+    if (c->err.code == 0 && !s->tree.is_directory) {
+        const struct key_check k = plan_key_check(s);
+
+        (void)key_check_file(&k, &s->tree, s->manifest->files[0].root, &c->err);
     }
     if (c->err.code == 0 && s->watch.recent == NULL) { /* a watch goes on */
         lost_content_find(&s->tree, s->manifest, &s->lost);

@@ -623,7 +623,8 @@ int tree_rearrange(struct tree *t, struct err *e)
     size_t kept = 0;
 
     for (size_t i = 0; i < t->count; i++) {
-        if (!take_path(taken, directories, t->files[i].path, false)) {
+        if (atomic_load(&t->files[i].failure) == LEFTOUT_NONE &&
+            !take_path(taken, directories, t->files[i].path, false)) {
             atomic_store(&t->files[i].failure, LEFTOUT_VANISHED);
         }
     }

@@ -38,6 +38,7 @@ struct tree_file {
     uint32_t
         source; /* hash_reuse.h: the file that has its hashes, plus 1; or 0 */
     bool is_decayed; /* its content no longer has them */
+    bool is_key;     /* hashing has found a private key (key_check.h) */
 };
 
 struct tree_extra {

@@ -60,19 +60,28 @@ static bool may_have_lost_patterns(const struct first_scan *s,
            sharing_ignore_had_exclusions(s->db, r);
 }
 
+static bool is_due(const struct first_scan *s)
+{
+    return !rules_have_verdicts(s->db, s->group, s->top) ||
+           !rules_have_key_check(s->db, s->group, s->top);
+}
+
 /* A scan that fails stores nothing, so the next start repeats it. */
 static void scan(struct first_scan *s, const struct item_record *r)
 {
-    /* Lost patterns are left to `share`. It tells them from those of a reused
-     * path, and derives them only if no whole walk is stored. */
-    const bool may_be_lost = may_have_lost_patterns(s, r);
+    /* Stored verdicts only get additions, since some come from hashing. Lost
+     * patterns are left to `share`. It tells them from those of a reused path,
+     * and derives them only if no whole walk is stored. */
+    const bool had_verdicts = rules_have_verdicts(s->db, s->group, s->top);
+    const bool is_whole = !had_verdicts && !may_have_lost_patterns(s, r);
     const struct tree_setup setup = {.path = s->top,
                                      .rules = {.db = s->db,
-                                               .remembers = !may_be_lost,
+                                               .remembers = is_whole,
                                                .group = s->group,
                                                .previous = r->manifest,
                                                .keeps_kept = true,
                                                .is_published = is_published,
+                                               .must_read = is_published,
                                                .arg = s},
                                      .takes_spared = true,
                                      .cancel = &s->is_cancelled,
@@ -84,9 +93,12 @@ static void scan(struct first_scan *s, const struct item_record *r)
         return;
     }
     /* A `share` may have overtaken this scan. */
-    if (t.is_directory && !rules_have_verdicts(s->db, s->group, s->top)) {
-        rules_store_patterns(t.rules, !may_be_lost);
-        s->has_findings = rules_store_verdicts(t.rules, !may_be_lost);
+    if (t.is_directory && is_due(s)) {
+        if (!had_verdicts) {
+            rules_store_patterns(t.rules, is_whole);
+        }
+        s->has_findings = rules_store_verdicts(t.rules, is_whole);
+        rules_store_key_check(t.rules);
     }
     tree_close(&t);
 }
@@ -135,7 +147,7 @@ static void start(struct core *c, const struct index_row *row)
     s->group = mem_strdup(row->group);
     s->top = mem_join(row->directory[1] != '\0' ? row->directory : "",
                       row->file_name);
-    if (rules_have_verdicts(s->db, s->group, s->top)) {
+    if (!is_due(s)) {
         drop(s);
         return;
     }

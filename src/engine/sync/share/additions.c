@@ -75,9 +75,19 @@ struct selector {
     struct tree tree;
 };
 
-static bool is_published(void *shared, const char *path)
+static bool is_published(void *selector, const char *path)
 {
-    return shared != NULL && hash_reuse_has(shared, path);
+    const struct selector *x = selector;
+
+    return x->shared != NULL && hash_reuse_has(x->shared, path);
+}
+
+/* A file of the downloaded version is never an addition. */
+static bool must_read(void *selector, const char *path)
+{
+    const struct selector *x = selector;
+
+    return !hash_reuse_has(x->copy, path);
 }
 
 static int fill_sets(struct selector *x, struct err *e)
@@ -203,7 +213,8 @@ static int select_files(struct selector *x, struct err *e)
                                        .hidden = HIDDEN_NONE,
                                        .downloads = x->scan->downloads,
                                        .is_published = is_published,
-                                       .arg = x->shared},
+                                       .must_read = must_read,
+                                       .arg = x},
                              .cancel = x->scan->cancel},
         e);
 

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: MIT */
+/* key_files: remembers which files of a folder hold a private key, so that a
+ * scan need not open the other files that it has seen before. */
+#ifndef P2P_ENGINE_RULES_KEY_FILES_H
+#define P2P_ENGINE_RULES_KEY_FILES_H
+
+#include "engine/local/rules/rules_internal.h"
+
+void key_files_open(struct rules *r);
+
+/* Whether the file held a key when it was last read. */
+bool key_files_has(const struct rules *r, const char *path);
+void key_files_add(struct rules *r, const char *path);
+
+/* Whether the file holds a key. It is opened only if it held one before, or if
+ * the rules' setup asks for that. */
+bool key_files_match(const struct rules *r, const char *path);
+
+#endif /* P2P_ENGINE_RULES_KEY_FILES_H */
