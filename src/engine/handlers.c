@@ -13,7 +13,7 @@
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
-#include "engine/front/changes/sharecheck.h"
+#include "engine/front/changes/path_check.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/errand.h"
@@ -177,7 +177,7 @@ static const struct command_row {
     [COMMAND_INVITATION] = {invitecmd_follow, TASK_FRONT},
     [COMMAND_JOIN] = {invitecmd_follow, NEEDS_ENGINE},
     [COMMAND_LIST_FILES] = {changes_list_files, NEEDS_ASKER},
-    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN | TASK_GROUP,
+    [COMMAND_UPLOAD_FILE] = {path_check_run, NEEDS_LOGIN | TASK_GROUP,
                              TRAIT_OWN_PATH},
     [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN, TRAIT_MAIN_ONLY},
     [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM,
@@ -211,7 +211,7 @@ static const struct command_row {
                         TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES | TRAIT_DOWNLOADS |
                             TRAIT_SWITCH},
     [COMMAND_VERIFY] = {itemcmd_verify, NEEDS_ITEM, TRAIT_NEEDS_FILES},
-    [COMMAND_SERVE] = {mirrors_command, NEEDS_LOGIN,
+    [COMMAND_SERVE] = {path_check_run, NEEDS_LOGIN,
                        TRAIT_OWN_PATH | TRAIT_AWAITS_DISK},
     [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
     [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN,

@@ -225,9 +225,9 @@ enum {
 #define COMMAND_OPTION_BY_HAND     (1LL << 33) /* a person typed it on a terminal */
 #define COMMAND_OPTION_KEEP        (1LL << 34) /* DOWNLOAD_FILE, FOLLOW: deleted files stay */
 #define COMMAND_OPTION_NO_KEEP     (1LL << 35) /* the same two: no longer */
-#define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP: even if members are cut off */
+#define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP; UPLOAD_FILE, SERVE: a private path */
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
-#define COMMAND_OPTION_SWEPT       (1LL << 38) /* UPLOAD_FILE: one of several paths */
+#define COMMAND_OPTION_SEVERAL     (1LL << 38) /* UPLOAD_FILE: one of several paths */
 #define COMMAND_OPTION_AS_SETTING  (1LL << 39) /* LIMIT_*: edit the first limit for all */
 /* clang-format on */
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "msgq/leftout.h"
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
@@ -12,6 +13,7 @@
 #include "tui/form/form_past.h"
 #include "tui/form/form_turn.h"
 #include "tui/pane/transfers_panes.h"
+#include "tui/setting/pathname.h"
 #include "tui/ui/directory.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
@@ -24,6 +26,7 @@
 #include "tui/view/view_detail.h"
 #include "tui/view/views.h"
 #include "tui/widget/dialog.h"
+#include "util/commalist.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -585,6 +588,36 @@ static bool on_serve(struct ui *ui, struct dialog *d, int button)
     return form_answer(ui, d, button == SERVE_STOP ? FORM_SEND : button);
 }
 
+/* A dataset may be useless without its hidden files, so the answer names the
+ * first of them. */
+static void say_served(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    enum { NAMED = 3 };
+    const char *list = rows_value(&e->rows, LEFTOUT_KEY);
+    struct leftout_entry entry;
+    char *names = NULL;
+    unsigned count = 0;
+
+    for (; leftout_next(&list, &entry); free(entry.path)) {
+        const bool is_hidden =
+            entry.cause == LEFTOUT_TEMPORARY &&
+            strcmp(pathname_base(entry.path), ".p2pignore") != 0;
+
+        if (is_hidden && count++ <= NAMED) {
+            commalist_add(&names, count <= NAMED ? entry.path : "...");
+        }
+    }
+    if (names == NULL) {
+        ui_notice_about(ui, NOTICE_DONE, r->group,
+                        _("The directory is served to %s"), ui_subject(r));
+        return;
+    }
+    ui_notice_about(ui, NOTICE_WARNING, r->group,
+                    _("Served to %s without hidden or temporary names: %s"),
+                    ui_subject(r), names);
+    free(names);
+}
+
 /* An empty directory has no file whose question could stop it. */
 static void serve(struct ui *ui, struct command *c)
 {
@@ -740,7 +773,7 @@ static const struct action rows[] = {
      "serve", NULL, "DIRECTORY [GROUP] [--all]",
      N_("share every file of a directory and publish its changes"),
      ACTION_ANYWHERE, COMMAND_SERVE, .form = serve,
-     .done = N_("The directory is served to %s"), .after = refresh_files},
+     .answer = say_served, .after = refresh_files},
     {"file.unserve", ACTION_MENU_FILE, N_("Stop serving..."), NULL, NULL,
      "unserve", NULL, "DIRECTORY [GROUP]",
      N_("stop serving a directory; its files stay in the group's list"),

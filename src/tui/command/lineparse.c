@@ -527,7 +527,7 @@ int lineparse_add_path(struct lineparse *p, const char *word, struct err *e)
     p->paths = mem_resize(p->paths, p->path_count + 1, sizeof *p->paths);
     p->paths[p->path_count++] = p->command->path;
     p->command->path = first;
-    p->command->options |= COMMAND_OPTION_SWEPT;
+    p->command->options |= COMMAND_OPTION_SEVERAL;
     return rv;
 }
 

@@ -57,6 +57,8 @@ static void draw_state(const struct ui *ui, const struct sharing_item *item,
     if (item->state == SHARING_DONE) {
         canvas_sign(c, x, y, GLYPH_DONE, ROLE_HAVE);
         canvas_text(c, x + 2, y, room - 2, ROLE_HAVE, state_word(item->state));
+    } else if (rows_value(&item->fields, "private") != NULL) {
+        canvas_text(c, x, y, room, ROLE_TEXT, _("left out"));
     } else if (item->state == SHARING_FAILED) {
         canvas_sign(c, x, y, GLYPH_FAILED, ROLE_ERROR);
         draw_cut(c, x + 2, y, room - 2, ROLE_ERROR, state_word(item->state));

@@ -133,12 +133,42 @@ void form_offer_orphan(struct ui *ui, const struct row_transfer *t)
     free(path);
 }
 
+static bool on_private(struct ui *ui, struct dialog *d, int button)
+{
+    const struct command *c = confirm_command(d, 0);
+
+    if (button == CONFIRM_YES && c->kind == COMMAND_UPLOAD_FILE) {
+        remedy_share(ui, c->path, c);
+        return true;
+    }
+    return confirm_answer(ui, d, button);
+}
+
+static void ask_about_private(struct ui *ui, const struct command *refused,
+                              const char *cause)
+{
+    struct command *c = command_copy(refused);
+    struct dialog *d = confirm_new(mem_strdup(_("Share it anyway?")), &c, 1);
+
+    c->options |= COMMAND_OPTION_FORCE;
+    dialog_add_text(d, cause);
+    dialog_add_blank(d);
+    dialog_add_text(d, _("Every member of the group could download it."));
+    d->on_button = on_private;
+    confirm_open(ui, d, _("Share"), _("Keep private"));
+}
+
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e)
 {
     const char *moved = rows_value(&e->rows, "moved");
     const char *copy = rows_value(&e->rows, "whole_copy");
+    const char *cause = rows_value(&e->rows, "private");
 
+    if (cause != NULL) {
+        ask_about_private(ui, refused, cause);
+        return true;
+    }
     if (moved != NULL) {
         offer_to_continue(ui, refused, moved);
     } else if (copy != NULL) {

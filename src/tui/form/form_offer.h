@@ -11,8 +11,8 @@ struct event;
 struct row_transfer;
 struct ui;
 
-/* If the engine refused a share because the folder has moved, is a copy of an
- * existing item, open the matching dialog and return true.
+/* If the engine refused a share because the path is private, or the folder has
+ * moved or is a copy of an item, open the matching dialog and return true.
  * `e` is the reply to `refused`. */
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e);

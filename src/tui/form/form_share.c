@@ -658,6 +658,7 @@ static bool on_share(struct ui *ui, struct dialog *d, int button)
 
         item->keeps_litter = keeps_litter(d, m->is_directory);
         item->options = is_watched(d) ? COMMAND_OPTION_WATCH : 0;
+        item->options |= t.count > 1 ? COMMAND_OPTION_SEVERAL : 0;
     }
     free(t.list);
     if (t.count == 0 && e != NULL && e->is_directory && !e->is_up) {

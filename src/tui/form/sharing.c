@@ -173,7 +173,8 @@ const char *sharing_problem(const struct sharing_item *item)
     size_t length = strlen(item->path);
     const char *why = item->problem;
 
-    if (why != NULL && strncmp(why, item->path, length) == 0) {
+    if (why != NULL && strncmp(why, item->path, length) == 0 &&
+        rows_value(&item->fields, "private") == NULL) {
         why += length + strspn(why + length, ": ");
     }
     return why;

@@ -548,6 +548,28 @@ static void count_shared(struct guide_talk *t, const struct row_transfer *item,
     }
 }
 
+/* Whether the last command was refused for its private path, and the user wants
+ * that path shared anyway. */
+static bool agrees_to_private(struct guide_talk *t)
+{
+    const char *cause = rows_value(&t->last->rows, "private");
+    char *answer = NULL;
+    bool agrees;
+
+    if (cause == NULL || !t->guide->is_terminal) {
+        return false;
+    }
+    agrees =
+        take(t,
+             read_line(
+                 t, prose_format("%s\n%s [y/N] ", cause, _("Share it anyway?")),
+                 false),
+             &answer) &&
+        answer != NULL && yesno_answer(answer) == 1;
+    free(answer);
+    return agrees;
+}
+
 /* A folder is kept up to date. After a failure, the text of `t->last` names
  * the path. */
 static bool share(struct guide_talk *t, struct command c)
@@ -556,6 +578,13 @@ static bool share(struct guide_talk *t, struct command c)
 
     c.options |= newcomer_share_options(c.path);
     is_whole = call(t, &c);
+    if (agrees_to_private(t)) {
+        c.options |= COMMAND_OPTION_FORCE;
+        is_whole = call(t, &c);
+    }
+    if (rows_value(&t->last->rows, "private") != NULL) {
+        return false; /* its text names the path already */
+    }
     /* A failure has a row if only unreadable entries were left out. */
     has_row = t->last->rows.kind == ROWS_TRANSFERS && t->last->rows.count > 0;
     if (!is_whole && !has_row) {

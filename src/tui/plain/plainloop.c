@@ -455,6 +455,31 @@ static bool ask_to_rename(struct plain *p, const struct event *e)
     return true;
 }
 
+/* Returns true if the user wants the refused path shared although it is
+ * private, and the command has been sent again. */
+static bool ask_about_private(struct plain *p, struct event *e)
+{
+    const char *cause = rows_value(&e->rows, "private");
+    const bool has_person =
+        plainloop_is_interactive(p) && tcgetpgrp(0) == getpgrp();
+    char *question;
+    int rv;
+
+    if (cause == NULL || p->typed == NULL || p->leaving || !has_person) {
+        return false;
+    }
+    question = prose_format("%s\n%s [y/N] ", cause, _("Share it anyway?"));
+    rv = askpass_consent(question, false, NULL);
+    free(question);
+    if (rv < 0) {
+        mem_set_string(&e->text, _("nothing was shared"));
+        return false;
+    }
+    p->typed->options |= COMMAND_OPTION_FORCE;
+    plainloop_send(p, command_copy(p->typed), p->command);
+    return true;
+}
+
 void plainloop_remark(struct plain *p, char *text)
 {
     if (!p->setup->quiet) {
@@ -582,7 +607,8 @@ static void on_reply(struct plain *p, struct event *e)
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
-    if (!go_on_with_password(p, e) && !ask_to_rename(p, e) && !reread(p, e)) {
+    if (!go_on_with_password(p, e) && !ask_to_rename(p, e) &&
+        !ask_about_private(p, e) && !reread(p, e)) {
         finish(p, e);
     }
     forget_typed(p);

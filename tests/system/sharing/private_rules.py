@@ -149,19 +149,6 @@ def home(lab: Lab, anna: Client, bob: Client) -> None:
           'folders below them can be shared')
 
 
-def swept(lab: Lab, anna: Client, bob: Client) -> None:
-    top = Folder(anna, MODES[0], 'a.jpg b.raw .env private/x trip/c.jpg trip/d.raw',
-                 '*.raw\nprivate/').top
-    done = shell(anna, 'p2ptui share %s/* %s/.env club' % (top, top))
-    check(done.returncode == 0 and 'b.raw' in done.stderr, 'a warning names what is left out')
-    anna.do(MODES[0] % (top / 'trip'))
-    check(listed(anna).keys() == {'a.jpg', 'trip'} and contents(anna, 'trip').keys() == {'c.jpg'},
-          'nothing private is swept in')
-    for name in 'b.raw', '.env', 'private':
-        check(shell(anna, 'p2ptui share %s club' % (top / name)).returncode == 0
-              and name in listed(anna), name + ' is shared when it is named alone')
-
-
 def any_case(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a Private/x IMG.MOV keep.mov KEEP.mov b.RAW c/d.XMP',
                     'private/\n*.mov\n!keep.mov')
@@ -417,7 +404,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
-       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
+       for part in (secrets, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
                     backups_and_journals, published_bin, not_utf8, home)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],

@@ -80,7 +80,7 @@ def parent_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     check('old--rota' in listed(anna) and 'old--pay' not in listed(anna), 'it is not forgotten')
 
 
-def swept(lab: Lab, anna: Client, bob: Client) -> None:
+def among_others(lab: Lab, anna: Client, bob: Client) -> None:
     top = serve(lab, anna)
     anna.do('unpublish club office--pay')
     done = shell(anna, 'p2ptui share %s/office/* club' % top)
@@ -102,4 +102,4 @@ def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
     check('menu' in listed(bob), 'until he shares it')
 
 
-run(lambda: run_parts(leaves, parent_replaced, swept, by_admin, stays))
+run(lambda: run_parts(leaves, parent_replaced, among_others, by_admin, stays))

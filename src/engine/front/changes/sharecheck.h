@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* sharecheck: the first step of `upload_file`. Before a folder becomes a new
+/* sharecheck: the second step of `upload_file`. Before a folder becomes a new
  * item, it checks whether the group has that folder already: as an original
  * that was moved, or as a download with additions.
  *

@@ -17,7 +17,6 @@
 #include "engine/local/rules/noted.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/ruleset.h"
-#include "util/intl.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
 
@@ -45,8 +44,8 @@ static bool has_patterns(const char *directory)
     return has;
 }
 
-static void add_above(struct profiledb *db, const char *path,
-                      struct rules_outer **list)
+void enclosing_add_above(struct profiledb *db, const char *path,
+                         struct rules_outer **list)
 {
     for (const char *at = path;
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
@@ -73,18 +72,17 @@ static int find_outers(struct profiledb *db, const char *path, const char *real,
     const int rv = noted_link(db, path, &link, e);
 
     if (link != NULL && *link == '/') {
-        add_above(db, link, list);
+        enclosing_add_above(db, link, list);
     }
     free(link);
-    add_above(db, path, list);
+    enclosing_add_above(db, path, list);
     if (real != NULL && strcmp(real, path) != 0) {
-        add_above(db, real, list);
+        enclosing_add_above(db, real, list);
     }
     return rv;
 }
 
-/* An unusable .p2pignore freezes the folders below it too. */
-static int check(const struct rules_outer *o, struct err *e)
+int enclosing_check(const struct rules_outer *o, struct err *e)
 {
     const struct rules_directory *d = directories_parent(o->rules, o->inside);
 
@@ -115,42 +113,9 @@ void enclosing_open(struct rules *r)
         patterns_check_last_texts(
             (*o)->rules, directories_parent((*o)->rules, (*o)->inside));
         if (r->err.code == 0) {
-            (void)check(*o, &r->err);
+            (void)enclosing_check(*o, &r->err);
         }
         o = &(*o)->next;
     }
     free(real);
-}
-
-int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
-{
-    char *parent = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
-    char *real = realpath(path, NULL);
-    struct stat status;
-    const bool is_directory =
-        stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-    struct rules_outer *o = NULL;
-    enum leftout_cause cause;
-    int rv;
-
-    /* The user has in effect shared the parent, so its patterns go on applying
-     * to the directories that are swept in. */
-    rules_note_folder(db, parent);
-    cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
-    rv = find_outers(db, path, real, &o, e);
-    for (; o != NULL; o = ruleset_drop_outer(o)) {
-        if (cause == LEFTOUT_NONE && rv == 0) {
-            cause = rules_ask_private(o->rules, o->inside, is_directory, false);
-            rv = rules_is_private(cause) ? 0 : check(o, e);
-        }
-    }
-    free(real);
-    free(parent);
-    if (!rules_is_private(cause)) {
-        return rv;
-    }
-    return err_set(
-        e, RULES_EPRIVATE,
-        _("Left out: %s (%s). It is shared only if you name it alone."), path,
-        leftout_reason(cause));
 }

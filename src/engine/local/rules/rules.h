@@ -12,9 +12,9 @@
 #include <stdbool.h>
 
 #include "msgq/leftout.h"
+#include "util/err.h"
 
 struct buf;
-struct err;
 struct index_row;
 struct manifest;
 struct map;
@@ -173,11 +173,24 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path);
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published);
 
-/* Check an absolute path that a command names among others, as a shell's
- * wildcard does. Returns 0, the internal code RULES_EPRIVATE if it must be left
- * out, or the error of a .p2pignore above it. */
-enum { RULES_EPRIVATE = -200 };
-int rules_check_swept(struct profiledb *db, const char *path, struct err *e);
+/* The verdict on a path that a command names. */
+struct rules_named {
+    enum leftout_cause cause; /* a private one, or LEFTOUT_NONE */
+    /* With a cause: the spelling of the path that is private; free(). */
+    char *path;
+    /* A '!' line in the .p2pignore beside `path` would lift the cause. */
+    bool accepts_line;
+    struct err err; /* a .p2pignore above the path cannot be used */
+};
+
+/* Judge the absolute `path`, also with its symbolic links resolved. One that
+ * does not exist is not private. Stores nothing. */
+void rules_ask_named(struct profiledb *db, const char *path,
+                     struct rules_named *out);
+
+/* Whether a '!' line asks for this entry, which has a hidden or temporary name.
+ * A wildcard that matches visible names too does not count. */
+bool rules_is_asked_for(struct rules *r, const char *path, bool is_directory);
 
 /* Record that `top` is shared or served, so that its patterns apply to folders
  * inside it. rules_load() does so with `remembers`. Any thread. */

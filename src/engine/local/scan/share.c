@@ -54,7 +54,6 @@
 #include "util/name_escape.h"
 #include "engine/local/scan/lost_content.h"
 #include "engine/local/scan/rescan.h"
-#include "engine/local/scan/swept.h"
 #include "wire/manifest.h"
 
 enum {
@@ -77,7 +76,7 @@ struct share {
     uint32_t piece_length;
     bool remembers;
     bool keeps_litter, accepts_decay;
-    bool has_scanned, is_watch, is_swept;
+    bool has_scanned, is_watch;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -310,10 +309,6 @@ static void scan_work(void *arg)
                                                     s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not stored; share it again"));
-        return;
-    }
-    if (s->is_swept && !s->has_scanned &&
-        swept_check(s->db, s->group, s->path, &c->err) < 0) {
         return;
     }
     setup.rules = choose_rules(s);
@@ -967,7 +962,6 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
-    s->is_swept = setup->is_swept;
     s->accepts_decay = setup->accepts_decay;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;

@@ -95,7 +95,6 @@ struct share_setup {
         *only;      /* as in struct tree_setup; borrowed until on_done */
     bool remembers; /* as in struct rules_setup */
     bool keeps_litter;
-    bool is_swept; /* the command names other paths too: rules_check_swept() */
     bool accepts_decay;            /* as a change (index/bitrot.h) */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */

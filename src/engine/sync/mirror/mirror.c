@@ -162,8 +162,7 @@ bool mirror_accept(struct mirror *s, const struct command *command)
     }
     path = command->path + strlen(s->directory);
     path += *path == '/';
-    if (!command_has(command, COMMAND_OPTION_SWEPT) &&
-        serve_unpublished_take(s, path)) {
+    if (serve_unpublished_take(s, path)) {
         mirror_work_share(s, path, command);
         return true;
     }

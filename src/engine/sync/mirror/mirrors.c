@@ -137,6 +137,12 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
     return NULL;
 }
 
+bool mirrors_is_served(struct mirrors *v, const char *group,
+                       const char *directory)
+{
+    return find(v, profile_user_id(v->core->profile), group, directory) != NULL;
+}
+
 /* Others take it from here last. */
 static void mark_served(struct core *c, struct index_row *row)
 {

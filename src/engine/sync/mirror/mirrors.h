@@ -28,6 +28,10 @@ void mirrors_free(struct mirrors *v); /* NULL is allowed */
 void mirrors_load(struct mirrors *v);
 void mirrors_load_new(struct mirrors *v); /* what was stored since */
 
+/* Whether the user serves `directory`, a resolved path, to `group`. */
+bool mirrors_is_served(struct mirrors *v, const char *group,
+                       const char *directory);
+
 void mirrors_command(struct core *c, const struct command *command);
 void mirrors_end_command(struct core *c, const struct command *command);
 

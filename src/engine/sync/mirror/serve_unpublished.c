@@ -77,8 +77,7 @@ bool serve_unpublished_take(struct mirror *s, const char *path)
 
 void serve_unpublished_forget(struct core *c, const struct command *command)
 {
-    if (command->path != NULL && command->group != NULL &&
-        !command_has(command, COMMAND_OPTION_SWEPT)) {
+    if (command->path != NULL && command->group != NULL) {
         unpublished_forget(profile_db(c->profile), command->group,
                            command->path);
     }

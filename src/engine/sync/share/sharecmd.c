@@ -228,9 +228,6 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
                     COPYLOCK_UPDATE | (s->task != NULL ? COPYLOCK_RECORD : 0));
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
-    } else if (code == RULES_EPRIVATE) {
-        core_warn(s->core, s->request, "not_shared", s->group, "%s", why);
-        sharing_end(s, 0, NULL);
     } else if (code != 0) {
         sharing_end(s, code, why);
     } else if (!m->is_directory && s->report.left_out_count > 0) {
@@ -427,7 +424,6 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
-        .is_swept = s->is_swept,
         .accepts_decay = s->takes_over || s->accepts_decay,
         .model = s->model != NULL ? s->model : s->first.namesake,
         .parent = s->first.namesake == NULL ? s->parent : NULL,
@@ -714,7 +710,6 @@ void sharecmd_run(struct core *c, const struct command *command,
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     s->item_name = mem_strdup(command->as);
-    s->is_swept = command_has(command, COMMAND_OPTION_SWEPT);
     s->on_shared = on_shared;
     s->only = only;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;

@@ -65,7 +65,7 @@ struct sharecmd {
     struct manifest *manifest;
     struct storage_stamp *stamps;
     struct bitfield *good; /* as in struct item_record */
-    bool keeps_litter, is_swept;
+    bool keeps_litter;
     struct item_layout *layout;
     /* Whether `layout` applies. If not, the files have their true names. */
     bool has_layout;

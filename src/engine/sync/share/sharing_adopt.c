@@ -98,7 +98,7 @@ static void warn_of_inherited_patterns(const struct sharecmd *s)
     free(inherited);
 }
 
-/* A secret is published if the command names it. */
+/* A secret is published if the user has allowed it. */
 static void warn_of_secret(const struct sharecmd *s, const struct transfer *t)
 {
     if (rules_lies_in_secret(s->path)) {
