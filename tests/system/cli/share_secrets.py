@@ -10,7 +10,8 @@ from shelllib import Shell, converse
 
 
 def interact(shell: Shell, *words: str, **answers: str) -> str:
-    said = converse(shell.program + list(words), shell.home, shell.environment, answers)[1]
+    said = converse(shell.program + list(words), shell.home, shell.environment,
+                    {'anyway': 'y', **answers}, ending=rb'\]:? ')[1]
     print(said)
     return ' '.join(said.split())
 

@@ -73,6 +73,16 @@ def other_lines(lab: Lab, _anna: Client, _bob: Client) -> None:
           'unusable patterns allow nothing')
 
 
+def keys(lab: Lab, anna: Client, _bob: Client) -> None:
+    shell, top = make_home(lab, 'deploy/id tests/a.pem', '!*.pem')
+    for name in 'deploy/id', 'tests/a.pem':
+        (top / name).write_text('-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n')
+    shell.expect(0, 'share', 'top/deploy/id', 'top/tests/a.pem', 'club')
+    check(listed(anna).keys() == {'a.pem'}, 'a wildcard includes a key')
+    add_advised_line(refusal(shell, 'share', 'top/deploy/id', 'club'))
+    shell.do('share', 'top/deploy/id', 'club')
+
+
 def without_line(lab: Lab, anna: Client, _bob: Client) -> None:
     """Where a '!' line would publish more than the path, or would have no effect."""
     shell, top = make_home(lab, 'a.jpg b.raw d.raw trip/c.raw', '*.raw')
@@ -172,7 +182,7 @@ def first_share() -> None:
 
 
 def main() -> None:
-    parts = (script, other_lines, without_line, terminal, several, parent_is_not_shared,
+    parts = (script, other_lines, keys, without_line, terminal, several, parent_is_not_shared,
              served_hidden)
     run_parts(*(part for part in parts if part.__name__ in sys.argv[1:] or not sys.argv[1:]))
     if not sys.argv[1:]:
