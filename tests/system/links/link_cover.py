@@ -128,7 +128,6 @@ def served(top: Path, alice: Client, bob: Client) -> None:
     wait_for(lambda: not is_listed(), 'its withdrawal')
     stop(alice)
     start(alice)
-    wait_for(lambda: ended(alice, own), 'the end of its link, although p2ptui was restarted')
     write(log, 'back')
     wait_for(is_listed, 'a served file that returns to its path')
     check(ended(alice, own), 'it does not inherit the link')

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A link ends once its original has been missing for two seconds, without a guest's request."""
 import shutil
+import time
 from pathlib import Path
 
 from backloglib import run_parts
@@ -10,6 +11,7 @@ from linklib import BROWSER, ended, get, gives, is_refused, write
 from placelib import listed, mounts, plugged, try_namespace
 
 Link = dict[str, str]
+MISSING_S = 2
 GONE = b'no longer part of this link'
 
 
@@ -34,6 +36,15 @@ def outlast_delay(lab: Lab, client: Client) -> None:
     made = link(client, 'clock')
     clock.unlink()
     await_end(client, made)
+
+
+def replace_once_withdrawn(client: Client, path: Path) -> float:
+    """Serve a new file in place of a deleted one. Returns the time at which it was written."""
+    wait_for(lambda: path.name not in listed(client), 'the withdrawal of ' + path.name)
+    write(path, 'new')
+    written = time.monotonic()
+    wait_for(lambda: path.name in listed(client), 'the next ' + path.name)
+    return written
 
 
 def shared(lab: Lab, anna: Client, bob: Client) -> None:
@@ -69,23 +80,69 @@ def shared(lab: Lab, anna: Client, bob: Client) -> None:
 
 def served(lab: Lab, anna: Client, _: Client) -> None:
     top = Path(lab.path('tray'))
-    scan, fax, _log = (write(top / name, name) for name in ('scan', 'fax', 'log'))
+    names = 'scan', 'fax', 'memo', 'notes', 'log'
+    scan, fax, memo, notes, _log = (write(top / name, name) for name in names)
     anna.do('serve %s club' % top)
-    first, second, kept = (link(anna, name) for name in ('scan', 'fax', 'log'))
+    first, second, third, fourth, kept = (link(anna, name) for name in names)
     scan.unlink()
+    notes.unlink()
+    notes.mkdir()
     await_end(anna, first)
+    await_end(anna, fourth)
+    replace_once_withdrawn(anna, scan)
+    check(ended(anna, first), 'the link does not give the next served file')
     anna.stop()
     fax.unlink()
+    memo.unlink()
     anna.start()
-    await_end(anna, second)
-    wait_for(lambda: 'scan' not in listed(anna), 'its withdrawal')
-    write(scan, 'passport')
-    wait_for(lambda: 'scan' in listed(anna), 'the next file')
-    check(ended(anna, first), 'the link does not give the next served file')
+    replace_once_withdrawn(anna, fax)
+    check(ended(anna, second), 'nor does a file that comes just after the start get the link')
+    await_end(anna, third)
     top.rename(lab.path('away'))
     outlast_delay(lab, anna)
     Path(lab.path('away')).rename(top)
     wait_for(lambda: gives(kept, '', 'log'), 'a served directory that was away as a whole')
+
+
+def slow_save(lab: Lab, anna: Client, _: Client) -> None:
+    """A served file is withdrawn before two seconds have passed."""
+    report = write(Path(lab.path('tray/report')), 'old')
+    anna.do('serve %s club' % report.parent)
+    made = link(anna, 'report')
+    deleted = time.monotonic()
+    report.unlink()
+    if replace_once_withdrawn(anna, report) - deleted < MISSING_S:
+        outlast_delay(lab, anna)
+        check(gives(made, '', 'new'), 'a save that deletes a served file first keeps its link')
+
+
+def restarted(lab: Lab, anna: Client, _: Client) -> None:
+    """A restart does not forget that an original was missing."""
+    top = Path(lab.path('desk'))
+    names = 'scan', 'album/scan', 'album/kept', 'deleted/1', 'back/1', 'signal/1', 'edited'
+    scan, inner, _kept, deleted, back, signal, edited = (write(top / name, name) for name in names)
+    folders = [path.parent for path in (deleted, back, signal)]
+    share(anna, scan, edited, inner.parent, *folders)
+    links = {name: link(anna, name) for name in (
+        'scan', 'album/scan', 'deleted', 'back', 'signal', 'edited')}
+    for folder in folders:
+        folder.rename(lab.path(folder.name))
+    outlast_delay(lab, anna)
+    scan.rename(lab.path('filed'))
+    inner.unlink()
+    write(signal, 'private')
+    await_end(anna, links['signal'])  # at once, by a check that also misses the two files
+    anna.stop()
+    edited.unlink()
+    for path in scan, inner, deleted, edited:
+        write(path, 'new')
+    Path(lab.path('back')).rename(back.parent)
+    anna.start()
+    for name in 'scan', 'album/scan', 'deleted':
+        wait_for(lambda made=links[name]: ended(anna, made), 'the end of ' + name)
+    share(anna, edited)
+    check(gives(links['edited'], '', 'new'), 'a save while p2ptui is off keeps a link')
+    wait_for(lambda: gives(links['back'], '1', 'back/1'), 'a folder that came back meanwhile')
 
 
 def moved(lab: Lab, anna: Client, _: Client) -> None:
@@ -123,4 +180,4 @@ def unplugged(lab: Lab, anna: Client, _: Client) -> None:
 
 
 try_namespace()
-run(lambda: run_parts(shared, served, moved, unplugged))
+run(lambda: run_parts(shared, served, slow_save, restarted, moved, unplugged))

@@ -46,6 +46,13 @@ def main() -> None:
         check(ended(bob, party) and is_refused(group, 'party/1'), 'a new download restores none')
         check(ends_link(bob, 'forget lab memo') and ended(bob, memo), 'forget ends a link too')
 
+        own = alice.do('link lab party/1 --local')
+        alice.do('remove lab party --delete')
+        alice.stop()
+        alice.start()
+        alice.do('undo')
+        wait_for(lambda: gives(own, '', 'photo'), 'undo to restore the link to a deleted original')
+
         second = Path(lab.path('second'))
         second.mkdir()
         bob.do('download_file lab twice %s/' % second)

@@ -14,6 +14,7 @@
 #include "engine/core/state/core.h"
 #include "engine/front/web/webcover.h"
 #include "engine/front/web/weblinktypes.h"
+#include "engine/front/web/webpath.h"
 #include "engine/local/disk/dirwatch.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/diskping.h"
@@ -28,6 +29,7 @@
 #include "net/readable.h"
 #include "util/clock.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -44,18 +46,21 @@ enum original_presence {
     PRESENCE_HERE,
     PRESENCE_MISSING,
     PRESENCE_MOVED,    /* `folder` is missing too */
-    PRESENCE_REPLACED, /* `folder` was moved, and the path has other files */
+    PRESENCE_REPLACED, /* it was missing, and the path has other files */
 };
 
 /* The original of one item of one link. */
 struct link_original {
     uint32_t link;
-    char *item; /* its key in weblink.items */
-    struct index_key row;
-    char *path;   /* of the linked file or folder */
+    char *item;           /* its key in weblink.items */
+    struct index_key row; /* of the version that was last seen here */
+    char *inside;         /* the link's path inside the item, or NULL */
+    char *path;           /* of the linked file or folder */
     char *folder; /* the shared folder, or the directory of a single file */
-    bool is_served;
-    bool was_moved; /* for MISSING_MS or longer */
+    bool is_single_file;
+    bool has_row;
+    bool is_absent; /* it has an entry in weblink.absent */
+    bool is_recent; /* any absence is known to be shorter than MISSING_MS */
     enum original_presence presence;
     int64_t checked_ms, missing_since_ms; /* the latter is 0 if not missing */
 };
@@ -75,6 +80,7 @@ struct link_originals {
     size_t count;
     struct originals_check *check; /* the running one */
     bool needs_check;              /* after the running one */
+    bool is_starting; /* the links have not been checked since their load */
     struct timer *soon, *deadline;
     int notify;
     struct readable *events;
@@ -86,10 +92,17 @@ static void free_original(void *arg)
 
     if (o != NULL) {
         free(o->item);
+        free(o->inside);
         free(o->path);
         free(o->folder);
         free(o);
     }
+}
+
+/* Whether only the files of `o->row` count as this original. */
+static bool needs_same_files(const struct link_original *o)
+{
+    return o->is_absent && !o->is_recent;
 }
 
 /* ---- Listing the originals ---------------------------------------------- */
@@ -111,65 +124,81 @@ static char *true_path_of(struct core *c, const struct weblink *l,
     }
     m = transfer_read_manifest(c, row);
     if (m != NULL && choice_find(m, l->path, strlen(l->path), &first) > 0) {
-        const char *below = m->files[first].path + strlen(l->path);
-
-        path = mem_strdup(m->files[first].true_path);
-        for (; *below != '\0'; below++) {
-            if (*below == '/') {
-                *strrchr(path, '/') = '\0';
-            }
-        }
+        path = webpath_on_disk(&m->files[first], strlen(l->path));
     }
     manifest_free(m);
     return path;
 }
 
-static struct link_original *new_original(struct core *c,
-                                          const struct weblink *l,
-                                          const char *item,
+/* Take over the stored absence, unless the item has a new path by now. */
+static void load_absence(struct weblink *l, struct link_original *o)
+{
+    const char *hex = json_string_value(json_object_get(l->absent, o->item));
+    struct index_key last;
+
+    o->is_absent = hex != NULL && hex_decode(hex, &last, sizeof last) == 0 &&
+                   memcmp(last.copy, o->row.copy, INDEX_HASH) == 0;
+    if (o->is_absent) {
+        o->row = last;
+    } else if (json_object_del(l->absent, o->item) == 0) {
+        l->has_new_pins = true;
+    }
+}
+
+static struct link_original *new_original(const struct link_originals *all,
+                                          struct weblink *l, const char *item,
                                           const struct index_row *row)
 {
-    char *inside = l->path != NULL ? true_path_of(c, l, row) : NULL;
+    char *inside = l->path != NULL ? true_path_of(all->core, l, row) : NULL;
     char *top = mem_join(row->directory, row->file_name);
     struct link_original *o = mem_calloc(1, sizeof *o);
 
     o->link = l->id;
     o->item = mem_strdup(item);
     o->row = row->key;
+    o->is_single_file = !row->is_directory;
+    o->has_row = true;
+    o->inside = mem_strdup(l->path);
     o->path = inside != NULL ? mem_join(top, inside) : mem_strdup(top);
     o->folder = mem_strdup(row->is_directory ? top : row->directory);
+    load_absence(l, o);
+    o->is_recent = !all->is_starting && !o->is_absent;
     free(top);
     free(inside);
     return o;
 }
 
 /* Returns the item's original, or NULL if it has none here. Takes `known`, the
- * result of the last call, which may be NULL. */
-static struct link_original *update_original(struct core *c,
-                                             const struct weblink *l,
+ * result of the last call, which may be NULL. May remove `item` from `l`. */
+static struct link_original *update_original(const struct link_originals *all,
+                                             struct weblink *l,
                                              const char *item,
                                              struct link_original *known)
 {
     bool is_served;
-    const struct index_row *row = webcover_original(c, l, item, &is_served);
+    const struct index_row *row =
+        webcover_original(all->core, l, item, &is_served);
 
-    if (row == NULL) {
-        /* A served file loses its row when it is deleted. */
-        if (known != NULL && !is_served && !known->was_moved) {
-            free_original(known);
-            return NULL;
-        }
-    } else if (known == NULL ||
-               memcmp(known->row.copy, row->copy, INDEX_HASH) != 0) {
-        free_original(known);
-        known = new_original(c, l, item, row);
-    } else if (!known->was_moved) {
-        known->row = row->key;
-    }
     if (known != NULL) {
-        known->is_served = is_served;
+        known->has_row = row != NULL;
     }
-    return known;
+    if (row != NULL && known != NULL &&
+        memcmp(known->row.copy, row->copy, INDEX_HASH) == 0) {
+        if (!needs_same_files(known)) {
+            known->row = row->key;
+        }
+        return known;
+    }
+    /* A served file loses its row as soon as it is deleted, even by a program
+     * that is saving it. Only a file that was here just now can be saved. */
+    if (row == NULL && is_served) {
+        if (known != NULL && known->is_recent) {
+            return known;
+        }
+        webcover_original_missing(all->core, l, item);
+    }
+    free_original(known);
+    return row != NULL ? new_original(all, l, item, row) : NULL;
 }
 
 static void add_names(struct map *names, const char *path)
@@ -186,20 +215,20 @@ static void add_names(struct map *names, const char *path)
 static struct map *list_originals(struct link_originals *all)
 {
     struct map *originals = map_new();
-    const struct weblink *l;
+    struct weblink *l;
 
     map_free(all->names, NULL);
     all->names = map_new();
     TAILQ_FOREACH(l, &all->core->web->list, entry)
     {
         const char *item;
-        json_t *pin;
+        json_t *pin, *next;
 
-        json_object_foreach(l->items, item, pin)
+        json_object_foreach_safe(l->items, next, item, pin)
         {
             char *key = mem_printf("%08" PRIx32 "/%s", l->id, item);
             struct link_original *o = update_original(
-                all->core, l, item, map_remove_text(all->originals, key));
+                all, l, item, map_remove_text(all->originals, key));
 
             if (o != NULL) {
                 (void)map_put_text(originals, key, o);
@@ -210,6 +239,7 @@ static struct map *list_originals(struct link_originals *all)
     }
     map_free(all->originals, free_original);
     all->originals = map_new();
+    all->is_starting = false;
     return originals;
 }
 
@@ -242,12 +272,13 @@ static bool watch_parents(const struct originals_check *k, const char *path,
     return true;
 }
 
-static enum original_presence examine_path(const char *path)
+static enum original_presence examine_path(const char *path, bool is_file)
 {
     struct stat status;
 
     if (lstat(path, &status) == 0) {
-        return PRESENCE_HERE;
+        return is_file && !S_ISREG(status.st_mode) ? PRESENCE_MISSING
+                                                   : PRESENCE_HERE;
     }
     return errno == ENOENT || errno == ENOTDIR ? PRESENCE_MISSING
                                                : PRESENCE_UNKNOWN;
@@ -256,8 +287,8 @@ static enum original_presence examine_path(const char *path)
 static bool is_back(struct profiledb *db, const struct link_original *o)
 {
     struct item_record *r = NULL;
-    const bool is =
-        item_load(db, o->row, &r, NULL) == 0 && renamed_item_is_back(r);
+    const bool is = item_load(db, o->row, &r, NULL) == 0 &&
+                    renamed_item_is_back(r, o->inside);
 
     item_record_free(r);
     return is;
@@ -266,10 +297,11 @@ static bool is_back(struct profiledb *db, const struct link_original *o)
 static enum original_presence examine(struct profiledb *db,
                                       const struct link_original *o)
 {
-    const enum original_presence presence = examine_path(o->path);
+    const enum original_presence presence =
+        examine_path(o->path, o->is_single_file);
 
     if (presence == PRESENCE_UNKNOWN ||
-        (presence == PRESENCE_HERE && !o->was_moved)) {
+        (presence == PRESENCE_HERE && !needs_same_files(o))) {
         return presence;
     }
     if (place_check_mounted(db, o->path, NULL) < 0) {
@@ -278,8 +310,11 @@ static enum original_presence examine(struct profiledb *db,
     if (presence == PRESENCE_HERE) {
         return is_back(db, o) ? PRESENCE_HERE : PRESENCE_REPLACED;
     }
-    return examine_path(o->folder) == PRESENCE_MISSING ? PRESENCE_MOVED
-                                                       : PRESENCE_MISSING;
+    /* A served directory that has moved as a whole keeps its rows. */
+    if (o->has_row && examine_path(o->folder, false) == PRESENCE_MISSING) {
+        return PRESENCE_MOVED;
+    }
+    return PRESENCE_MISSING;
 }
 
 static void run_check(void *arg)
@@ -302,14 +337,34 @@ static void run_check(void *arg)
 
 static void end_link(struct core *c, const struct link_original *o)
 {
+    struct weblink *l = weblinks_find(c->web, o->link);
+
+    if (l != NULL) {
+        webcover_original_missing(c, l, o->item);
+    }
+}
+
+static void set_absent(struct core *c, struct link_original *o, bool is_absent)
+{
+    char hex[2 * sizeof o->row + 1];
     struct weblink *l;
 
-    TAILQ_FOREACH(l, &c->web->list, entry)
-    {
-        if (l->id == o->link) {
-            webcover_original_missing(c, l, o->item);
-        }
+    if (o->is_absent == is_absent) {
+        return;
     }
+    o->is_absent = is_absent;
+    l = weblinks_find(c->web, o->link);
+    if (l == NULL) {
+        return;
+    }
+    if (is_absent) {
+        hex_encode(&o->row, sizeof o->row, hex);
+        json_object_set_new(l->absent, o->item, json_string(hex));
+    } else {
+        json_object_del(l->absent, o->item);
+    }
+    l->has_new_pins = true;
+    timer_start(c->web->tick, 0);
 }
 
 /* Whether p2ptui itself is changing the files, as in a revert. */
@@ -324,28 +379,39 @@ static bool is_being_changed(struct core *c, const struct link_original *o)
 static int64_t apply_result(struct core *c, struct link_original *o)
 {
     const struct index_row *row = index_find(c->index, &o->row);
+    const bool is_on_other_disk =
+        o->presence == PRESENCE_MISSING && row != NULL && row->is_unmounted;
 
-    if (o->presence == PRESENCE_REPLACED) {
+    switch (is_on_other_disk ? PRESENCE_UNKNOWN : o->presence) {
+    case PRESENCE_REPLACED:
         end_link(c, o);
         return INT64_MAX;
-    }
-    if (o->presence == PRESENCE_HERE) {
-        o->was_moved = false;
-    }
-    if (o->presence == PRESENCE_HERE || o->presence == PRESENCE_UNKNOWN) {
+    case PRESENCE_HERE:
+        set_absent(c, o, false);
+        o->is_recent = true;
         o->missing_since_ms = 0;
         return INT64_MAX;
+    case PRESENCE_UNKNOWN:
+        set_absent(c, o, needs_same_files(o));
+        o->missing_since_ms = 0;
+        return INT64_MAX;
+    case PRESENCE_MISSING:
+    case PRESENCE_MOVED:
+        break;
     }
-    if (o->missing_since_ms == 0 || is_being_changed(c, o)) {
+    if (is_being_changed(c, o)) {
+        o->missing_since_ms = 0;
+        return o->checked_ms + MISSING_MS;
+    }
+    set_absent(c, o, true);
+    if (o->missing_since_ms == 0) {
         o->missing_since_ms = o->checked_ms;
     }
     if (o->checked_ms < o->missing_since_ms + MISSING_MS) {
         return o->missing_since_ms + MISSING_MS;
     }
-    /* A served directory that has moved as a whole keeps its rows. */
-    if (o->presence == PRESENCE_MOVED && (row != NULL || !o->is_served)) {
-        o->was_moved = true;
-    } else if (row == NULL || !row->is_unmounted) {
+    o->is_recent = false;
+    if (o->presence == PRESENCE_MISSING) {
         end_link(c, o);
     }
     return INT64_MAX;
@@ -459,6 +525,12 @@ static void start_check(void *arg)
                                                     .drop = free_check,
                                                     .arg = k,
                                                     .class = DISK_NORMAL});
+}
+
+void link_originals_start(struct link_originals *all)
+{
+    all->is_starting = true;
+    timer_start(all->soon, 0);
 }
 
 void link_originals_check_soon(struct link_originals *all)

@@ -131,6 +131,7 @@ static void delete_pin(struct weblink *l, const char *key)
     if (json_object_size(l->items) > 1) {
         json_object_del(l->items, key);
         json_object_del(l->removed, key);
+        json_object_del(l->absent, key);
     } else {
         l->until = 0;
     }
@@ -415,16 +416,23 @@ const struct index_row *webcover_original(struct core *c,
                                           const struct weblink *l,
                                           const char *item, bool *is_served)
 {
+    const struct group *g = group_find_id(c, l->group_id);
     const struct index_row *row;
     struct pin pin;
 
     *is_served = false;
-    if (!read_pin(l, item, &pin) || is_removed(l, item)) {
+    if (g == NULL || !read_pin(l, item, &pin) || is_removed(l, item)) {
         return NULL;
     }
     *is_served = pin.served[0] != '\0';
     row = index_get_hex(c->index, pin.hash);
-    return row != NULL && row->is_original ? row : NULL;
+    if (row != NULL && row->is_original) {
+        return row;
+    }
+    /* After a crash, the stored pin can be older than the row. */
+    row = index_main(c->index, (struct listing[]){item_of(g, item)},
+                     INDEX_ORIGINAL);
+    return row != NULL && (json_int_t)row->serial >= pin.serial ? row : NULL;
 }
 
 void webcover_original_missing(struct core *c, struct weblink *l,
@@ -437,23 +445,6 @@ void webcover_original_missing(struct core *c, struct weblink *l,
         l->has_lost_items = true;
         leave(c, l, (struct listing[]){item_of(g, item)},
               N_("its original was moved or deleted"), true);
-    }
-}
-
-void webcover_drop_unserved(struct core *c, struct weblink *l)
-{
-    const struct group *g = group_find_id(c, l->group_id);
-    const char *key;
-    json_t *value, *next;
-    struct pin pin;
-
-    json_object_foreach_safe(g != NULL ? l->items : NULL, next, key, value)
-    {
-        if (read_pin(l, key, &pin) && pin.served[0] != '\0' &&
-            index_main(c->index, (struct listing[]){item_of(g, key)},
-                       INDEX_ORIGINAL) == NULL) {
-            webcover_original_missing(c, l, key);
-        }
     }
 }
 

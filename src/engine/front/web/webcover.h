@@ -66,17 +66,15 @@ void webcover_uploaded(struct core *c, const struct weblink *through,
 /* Remove a served file, whose version is `v`, from its links, since it has
  * moved to another path. */
 void webcover_moved(struct core *c, const struct listing *v);
-/* Returns the original of the pinned version of `item`, a key of `l->items`, or
- * NULL. `*is_served` says whether it was last seen as a served file. */
+/* Returns the original of `item`, a key of `l->items`, if it has the pinned
+ * version or a later one; else NULL. `*is_served` says whether it was last seen
+ * as a served file. */
 const struct index_row *webcover_original(struct core *c,
                                           const struct weblink *l,
                                           const char *item, bool *is_served);
 /* Remove `item` from the link, since its original has gone. */
 void webcover_original_missing(struct core *c, struct weblink *l,
                                const char *item);
-/* Do that for the served files that were withdrawn before the link was
- * loaded. */
-void webcover_drop_unserved(struct core *c, struct weblink *l);
 /* Remove the item from its links after the user's `unpublish` has withdrawn
  * `v`. Links that are pinned to a newer version keep it. */
 void webcover_unpublished(struct core *c, const struct listing *v);

@@ -50,6 +50,7 @@ struct weblink *weblink_new(void)
     l->until = INT64_MAX;
     l->items = json_object();
     l->removed = json_object();
+    l->absent = json_object();
     l->record = json_object();
     l->uploads = json_object();
     l->guests = json_array();
@@ -67,6 +68,7 @@ void weblink_free(struct weblink *l)
         webinbox_unref(l->inbox);
         json_decref(l->items);
         json_decref(l->removed);
+        json_decref(l->absent);
         json_decref(l->record);
         json_decref(l->uploads);
         json_decref(l->guests);
@@ -80,16 +82,6 @@ const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE])
 {
     snprintf(out, WEBLINK_ID_SIZE, "%08" PRIx32, l->id);
     return out;
-}
-
-static struct weblink *find(const struct weblinks *w, uint64_t id)
-{
-    struct weblink *l = TAILQ_FIRST(&w->list);
-
-    while (l != NULL && l->id != id) {
-        l = TAILQ_NEXT(l, entry);
-    }
-    return l;
 }
 
 /* ---- What may leave ----------------------------------------------------- */
@@ -230,7 +222,7 @@ static bool resolve(void *arg, const char *token, enum webserver_kind kind,
 static bool covers(void *arg, uint64_t id, const struct catalog_file *f)
 {
     struct weblinks *w = arg;
-    const struct weblink *l = find(w, id);
+    const struct weblink *l = weblinks_find(w, id);
 
     return l != NULL && usable_group(w->core, l) != NULL &&
            weblink_withholds(w->core, l, f) == NULL;
@@ -240,7 +232,7 @@ static bool admits(void *arg, uint64_t id, const struct listing *version,
                    const struct manifest *m)
 {
     struct weblinks *w = arg;
-    struct weblink *l = find(w, id);
+    struct weblink *l = weblinks_find(w, id);
 
     return l != NULL && webcover_admit(w->core, l, version, m);
 }
@@ -306,7 +298,7 @@ void weblinks_recheck(struct core *c)
 
 static void on_sent(void *arg, uint64_t id, const char *address, uint64_t bytes)
 {
-    struct weblink *l = find(arg, id);
+    struct weblink *l = weblinks_find(arg, id);
     json_int_t sum = (json_int_t)bytes;
     json_t *guest;
     size_t i;
@@ -350,7 +342,7 @@ static void tell_added(struct core *c, const char *group, const char *item,
 static void on_upload(void *arg, uint64_t id, const char *added, int code)
 {
     const struct weblinks *w = arg;
-    struct weblink *l = find(w, id);
+    struct weblink *l = weblinks_find(w, id);
     const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
     bool is_guests_own = code == P2P_ENOENT || code == P2P_EEXIST ||
                          code == P2P_ERANGE || code == P2P_EINVAL;
@@ -416,7 +408,7 @@ static void save_link(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l,
         json_pack(
             "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
-            "s:O,s:O*,s:b,s:O}",
+            "s:O,s:O*,s:b,s:O,s:O}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
@@ -424,7 +416,7 @@ static void save_link(struct weblinks *w, struct weblink *l)
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
             l->is_for_own_phone, "record", l->record, "uploads", l->uploads,
             "url", l->url, "lost_items", l->has_lost_items, "removed",
-            l->removed));
+            l->removed, "absent", l->absent));
     l->has_new_pins = false;
     link_originals_check_soon(w->originals);
     free(inside);
@@ -534,6 +526,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
         weblink_free(l);
     } else {
         json_object_update(l->removed, json_object_get(j, "removed"));
+        json_object_update(l->absent, json_object_get(j, "absent"));
         json_object_update(l->record, json_object_get(j, "record"));
         json_object_update(l->uploads, json_object_get(j, "uploads"));
         load_counts(w, l);
@@ -551,7 +544,7 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
     }
     do {
         random_fill(&l->id, sizeof l->id);
-    } while (l->id == 0 || find(w, l->id) != NULL);
+    } while (l->id == 0 || weblinks_find(w, l->id) != NULL);
     random_hex(WEBLINK_RANDOM, token);
     sha256_digest(token, strlen(token), l->hash);
     insert(w, l);
@@ -690,9 +683,8 @@ void weblinks_load(struct core *c)
         for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL;
              l = TAILQ_NEXT(l, entry)) {
             webcover_take_record(c, l);
-            webcover_drop_unserved(c, l);
-            link_originals_check_soon(w->originals);
         }
+        link_originals_start(w->originals);
         webinbox_sweep(profile_db(c->profile), w->user_id, c->port);
     }
     weblinks_settle(c);

@@ -29,6 +29,9 @@ struct weblink {
     /* Those that were removed, while `undo` can restore them:
      * "BY/NAME" -> [copy key, deadline in seconds since 1970]. */
     json_t *removed;
+    /* Those whose original was missing at the last check (link_originals.h):
+     * "BY/NAME" -> the index key of the version that was here, in hex. */
+    json_t *absent;
     json_t *record;  /* of the files that it gives (webrecord.h) */
     json_t *uploads; /* guests' files that no version has had yet (likewise) */
     json_t *guests;  /* [address, bytes, time] for each, most recent first */
@@ -72,5 +75,17 @@ struct weblinks {
     /* The last link has ended, so the thumbnail cache is to be cleared. */
     bool has_stale_cache;
 };
+
+/* Returns the link that has this id, or NULL. */
+static inline struct weblink *weblinks_find(const struct weblinks *w,
+                                            uint64_t id)
+{
+    struct weblink *l = TAILQ_FIRST(&w->list);
+
+    while (l != NULL && l->id != id) {
+        l = TAILQ_NEXT(l, entry);
+    }
+    return l;
+}
 
 #endif /* P2P_ENGINE_WEBLINKTYPES_H */

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/mem.h"
@@ -124,15 +125,23 @@ bool renamed_item_is_found(const struct item_record *r)
     return is_found;
 }
 
-bool renamed_item_is_back(const struct item_record *r)
+bool renamed_item_is_back(const struct item_record *r, const char *inside)
 {
     DIR *dir = r->stamps != NULL ? opendir(r->directory) : NULL;
+    size_t first = 0, count = 0;
     bool is_back = false;
 
     if (dir == NULL) {
         return false;
     }
-    for (size_t i = 0; !is_back && i < r->manifest->file_count; i++) {
+    if (inside != NULL) {
+        count = choice_find(r->manifest, inside, strlen(inside), &first);
+    }
+    if (count == 0) {
+        first = 0;
+        count = r->manifest->file_count;
+    }
+    for (size_t i = first; !is_back && i < first + count; i++) {
         is_back = has_file(dirfd(dir), r->file_name, r, i);
     }
     closedir(dir);

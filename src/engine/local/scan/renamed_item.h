@@ -18,7 +18,8 @@ bool renamed_item_is_backup(const char *path, const char *file);
 bool renamed_item_is_found(const struct item_record *r);
 
 /* Whether the path of `r` has any of the very files that were hashed there.
- * Blocks. */
-bool renamed_item_is_back(const struct item_record *r);
+ * If `inside` (may be NULL) is a path of the item that has files, only those
+ * count. Blocks. */
+bool renamed_item_is_back(const struct item_record *r, const char *inside);
 
 #endif /* P2P_ENGINE_RENAMED_ITEM_H */
