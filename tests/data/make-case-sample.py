@@ -32,7 +32,8 @@ if TYPE_CHECKING:
     from samplelib import DiskLab
 
 COMMITS = {'0.1': 'ad7620d4', '0.2': 'e2584490', '0.3': 'ac5f2b87', '0.4': '9e8d9d51',
-           '0.6': '18a5daf1', '0.7': '74cfd8b4', '0.8': 'a0a0af36', '0.9': '0ab2971c'}
+           '0.6': '18a5daf1', '0.7': '74cfd8b4', '0.8': 'a0a0af36', '0.9': '0ab2971c',
+           '0.10': '36773d708'}
 
 
 def use(lab: 'DiskLab', release: str) -> None:
@@ -567,10 +568,29 @@ def private(lab: 'DiskLab', facts: dict) -> None:
     wait_for(has_all, 'bob to have every item')
 
 
+def keys(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_keys.py. Alice's 0.10 has published a private key in each possible way."""
+    key = '-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n'
+    use(lab, '0.10')
+    lab.server('tracker').start()
+    alice = start(lab, 'alice', '0.10')
+    alice.do('create_user alice')
+    alice.do('create_group club')
+    for name, line in (('shared', 'share %s club'), ('watched', 'share %s club --watch'),
+                       ('served', 'serve %s club')):
+        top = fill(lab.path(name), {'a': 9})
+        Path(top, 'deploy').mkdir()
+        Path(top, 'deploy/id').write_text(key)
+        alice.do(line % top)
+    Path(lab.path('single')).write_text(key)
+    alice.do('share %s club' % lab.path('single'))
+    facts['versions'] = {row['name']: row['hash'] for row in alice.do('list_files club')}
+
+
 CASES = {'unfinished': unfinished_downloads,
          **{case.__name__: case for case in (states, places, names, passwords, decay, rule, litter,
                                              spellings, parents, patterns, mains, clocks, waits,
-                                             latin, served, links, exposed, private)}}
+                                             latin, served, links, exposed, private, keys)}}
 
 
 def main() -> None:
