@@ -10,6 +10,7 @@ from urllib.request import ProxyHandler, Request, build_opener
 
 from backloglib import run_parts
 from clientlib import DEADLINE, Client, Lab, check, run, wait_for
+from costlib import counter, write_photos
 from placelib import fill, listed
 from publishlib import contents, do_despite_loss, version, walk
 from statuslib import entries, restart
@@ -150,6 +151,29 @@ def single_file(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: listed(anna)['notes']['size'] == len(KEY) + 1, 'a shared key to continue')
 
 
+def named(lab: Lab, anna: Client, bob: Client) -> None:
+    path = Path(lab.path('desk/server.pem'))
+    write(path, KEY)
+    check("'!/server.pem'" in anna.refused(SHARE % path, 'invalid'), 'a named key is refused')
+    write(path.parent / '.p2pignore', '!*.pem\n')
+    anna.do(SHARE % path)
+
+
+def read_once(lab: Lab, anna: Client, bob: Client) -> None:
+    def reads() -> int:
+        before = counter(anna, 'io', 'syscr')
+        anna.do(SHARE % top)
+        return counter(anna, 'io', 'syscr') - before
+
+    count = 3000
+    top = write_photos(lab.path('top'), count)
+    write(Path(top, 'id'), KEY)
+    check(reads() < 1.8 * count, 'the first share reads each file once')
+    restart(anna)
+    Path(top, '0').rename(Path(top, 'renamed'))
+    check(reads() < 0.8 * count, 'and the next one reads no published file')
+
+
 def additions(lab: Lab, anna: Client, bob: Client) -> None:
     def expect(sizes: dict[str, int]) -> None:
         wait_for(lambda: walk(anna, '"top (+bob)"', '') == sizes, 'the additions %s' % sizes)
@@ -199,5 +223,6 @@ def revert(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [partial(part, mode) for mode in MODES] for part in (new_keys, overwritten)},
     **{part.__name__: [part]
-       for part in (same_version, reused_hashes, single_file, additions, guest, revert)}}
+       for part in (same_version, reused_hashes, single_file, named, read_once, additions, guest,
+                    revert)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))
