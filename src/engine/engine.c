@@ -311,7 +311,7 @@ static void start_stop(void *arg)
     timer_start(e->drain, 0);
 }
 
-/* A "wait" elsewhere learns of a new copy only from the tracker. */
+/* Other members learn of a new or removed copy only from the tracker. */
 static void quit(struct engine *e, uint64_t request)
 {
     if (e->is_quitting) {

@@ -35,6 +35,7 @@ enum {
     ANNOUNCE_HASH = 32,
     ANNOUNCE_ITEM = 192, /* bytes of an item in a line, without its bitmap */
     ANNOUNCE_LOCAL = 8,  /* own addresses; the tracker takes no more */
+    ANNOUNCE_LOGIN_MS = 2000, /* ANNOUNCE_LAST_MS, if a login may come first */
 };
 
 /* An item that waits to be told, or that is being downloaded. Where an item was
@@ -83,7 +84,10 @@ struct announce {
     size_t local_count;
     struct portmap *portmap; /* NULL until there is something to announce */
     bool has_items;
-    bool has_new_copy;       /* that a tracker has not confirmed yet */
+    bool has_news; /* a new or lost copy that no tracker has confirmed yet */
+    /* Copies that went while they were not announced, and which a tracker may
+     * remember until copy.settle: hash -> group. */
+    struct map *unreported;
     struct timer *finishing; /* NULL before announce_finish() */
     uint16_t outside;        /* the port that the router passes on, or 0 */
     struct timer *soon;
@@ -245,6 +249,27 @@ static void check_refusal(struct announce_tracker *k, json_t *result)
     }
 }
 
+static bool awaits_answers(const struct announce *a)
+{
+    for (size_t i = 0; i < a->tracker_count; i++) {
+        if (a->trackers[i]->leaves > 0) {
+            return true;
+        }
+    }
+    return a->calls > 0;
+}
+
+static void note_answer(struct announce *a)
+{
+    if (awaits_answers(a)) {
+        return;
+    }
+    a->has_news &= timer_is_running(a->soon);
+    if (a->finishing != NULL && timer_is_running(a->finishing)) {
+        timer_start(a->finishing, 0);
+    }
+}
+
 static void on_announced(void *arg, int code, const char *text, json_t *result)
 {
     struct announce_tracker *k = arg;
@@ -258,11 +283,7 @@ static void on_announced(void *arg, int code, const char *text, json_t *result)
     if (a->passes != NULL) {
         soon(a);
     }
-    a->has_new_copy &= announce_is_busy(a);
-    if (a->calls == 0 && a->finishing != NULL &&
-        timer_is_running(a->finishing)) {
-        timer_start(a->finishing, 0);
-    }
+    note_answer(a);
     if (code != 0) {
         log_info("announce", "not accepted: %s", text);
         if (code == P2P_EFULL) {
@@ -450,7 +471,16 @@ static void on_left(void *arg, int code, const char *text, json_t *result)
     (void)result;
     k->leaves--;
     send_leaving(k);
+    note_answer(k->announce);
     core_refresh_files_soon(k->announce->core); /* we count no longer */
+}
+
+static json_t *pack_stopped(const uint8_t *hash)
+{
+    char hex[2 * ANNOUNCE_HASH + 1];
+
+    hex_encode(hash, ANNOUNCE_HASH, hex);
+    return json_pack("{s:s,s:s}", "hash", hex, "event", "stopped");
 }
 
 /* The first goes at once; those that follow it closely go together. */
@@ -464,15 +494,15 @@ static void leave(struct announce *a, struct index_row *row)
     if (!is_in(a)) {
         return;
     }
-    hex_encode(row->hash, ANNOUNCE_HASH, hex);
+    a->has_news = true;
     if (k->leaves == 0) {
+        hex_encode(row->hash, ANNOUNCE_HASH, hex);
         k->leaves += (unsigned)session_call_all(
             a->core->session, k->pin, "swarm.leave",
             json_pack("{s:s}", "hash", hex), on_left, k);
         return;
     }
-    json_array_append_new(
-        k->leaving, json_pack("{s:s,s:s}", "hash", hex, "event", "stopped"));
+    json_array_append_new(k->leaving, pack_stopped(row->hash));
     if (json_array_size(k->leaving) * ANNOUNCE_ITEM >= ANNOUNCE_BYTES) {
         send_leaving(k);
     }
@@ -623,6 +653,8 @@ static void settle(void *arg)
         return;
     }
     a->settle_tries = 0;
+    map_free(a->unreported, free);
+    a->unreported = map_new();
     for (size_t i = 0; i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
 
@@ -730,16 +762,76 @@ bool announce_is_busy(const struct announce *a)
     return a->calls > 0 || timer_is_running(a->soon);
 }
 
+static void on_reported(void *arg, int code, const char *text, json_t *result)
+{
+    struct announce *a = arg;
+
+    (void)code;
+    (void)text;
+    (void)result;
+    a->calls--;
+    note_answer(a);
+}
+
+/* The call waits for the login. `items` is taken. */
+static void report_lost(struct announce *a, const char *group, json_t *items)
+{
+    json_t *params = pack_place(a, route_of(a->core, group).pin);
+
+    json_object_set_new(params, "items", items);
+    a->calls++;
+    route_call(a->core, group, "swarm.announce", params, on_reported, a);
+}
+
+static bool must_report(const struct announce *a, const uint8_t *hash,
+                        const char *group)
+{
+    return index_active(a->core->index, hash) == NULL &&
+           (route_is_open(a->core, group) ||
+            route_is_connecting(a->core, group));
+}
+
+/* Report the copies that were removed before copy.settle. Returns false if
+ * there are none. */
+static bool report_all_lost(struct announce *a)
+{
+    const char *group, *batch_group = NULL;
+    json_t *batch = NULL;
+    const void *hash;
+
+    for (size_t at = 0;
+         (group = map_next(a->unreported, &at, &hash, NULL)) != NULL;) {
+        if (!must_report(a, hash, group)) {
+            continue;
+        }
+        if (batch != NULL &&
+            (strcmp(group, batch_group) != 0 ||
+             json_array_size(batch) * ANNOUNCE_ITEM >= ANNOUNCE_BYTES)) {
+            report_lost(a, batch_group, batch);
+            batch = NULL;
+        }
+        batch = batch != NULL ? batch : json_array();
+        batch_group = group;
+        json_array_append_new(batch, pack_stopped(hash));
+    }
+    if (batch != NULL) {
+        report_lost(a, batch_group, batch);
+    }
+    return batch != NULL;
+}
+
 void announce_finish(struct announce *a, void (*done)(void *arg))
 {
-    const bool is_due = a->has_new_copy && is_in(a);
+    const bool has_news = a->has_news && is_in(a);
+    const bool has_lost = report_all_lost(a);
 
-    if (is_due) {
+    if (has_news) {
         tell_changed(a);
     }
-    if (is_due && a->calls > 0) {
+    if ((has_news || has_lost) && awaits_answers(a)) {
         a->finishing = timer_new(a->core->loop, done, a->arg);
-        timer_start(a->finishing, ANNOUNCE_LAST_MS);
+        timer_start(a->finishing,
+                    has_lost ? ANNOUNCE_LOGIN_MS : ANNOUNCE_LAST_MS);
     } else {
         done(a->arg);
     }
@@ -829,6 +921,7 @@ struct announce *announce_new(struct core *c, const struct announce_ops *ops,
     a->ops = ops;
     a->arg = arg;
     a->items = map_new();
+    a->unreported = map_new();
     endpoint_id(c->peer_id, a->id);
     a->soon = timer_new(c->loop, on_soon, a);
     a->hungry = timer_new(c->loop, on_hungry, a);
@@ -851,6 +944,9 @@ void announce_free(struct announce *a)
         free(a->trackers[i]->refusal);
         free(a->trackers[i]);
     }
+    if (a->core->session != NULL) {
+        session_forget(a->core->session, a);
+    }
     while (a->passes != NULL) {
         struct announce_pass *p = a->passes;
 
@@ -865,6 +961,7 @@ void announce_free(struct announce *a)
     timer_free(a->settling);
     timer_free(a->finishing);
     map_free(a->items, free);
+    map_free(a->unreported, free);
     free(a);
 }
 
@@ -875,7 +972,7 @@ void announce_item(struct announce *a, const uint8_t hash[32],
 
     t->is_dirty = true;
     if (event != NULL) {
-        a->has_new_copy |= strcmp(event, "completed") == 0;
+        a->has_news |= strcmp(event, "completed") == 0;
         t->event = event;
         t->is_answered = false;
     }
@@ -887,7 +984,14 @@ void announce_leave(struct announce *a, const uint8_t hash[32])
     struct index_row *row = index_active(a->core->index, hash);
 
     free(map_remove(a->items, hash, ANNOUNCE_HASH));
-    if (row != NULL && row->tracker != 0) {
+    if (row == NULL) {
+        return;
+    }
+    if (!is_in(a) || (row->tracker == 0 && a->settle_tries > 0)) {
+        free(map_put(a->unreported, hash, ANNOUNCE_HASH,
+                     mem_strdup(row->group)));
+    }
+    if (row->tracker != 0) {
         leave(a, row);
     }
 }

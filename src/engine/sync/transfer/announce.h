@@ -80,9 +80,9 @@ bool announce_is_unanswered(const struct announce *a, const uint8_t hash[32]);
 /* Is anything still on its way to a tracker? */
 bool announce_is_busy(const struct announce *a);
 
-/* The engine is about to stop: tell of new copies now. `done` is called when
- * the trackers have answered, or after ANNOUNCE_LAST_MS; at once if there is
- * nothing to wait for. */
+/* The engine is about to stop: tell of new and removed copies now. `done` is
+ * called when the trackers have answered, or after a short time; at once if
+ * there is nothing to wait for. */
 void announce_finish(struct announce *a, void (*done)(void *arg));
 
 /* This address of the tracker knows nothing of us: tell it everything. */
