@@ -34,6 +34,7 @@
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copylist.h"
+#include "engine/front/copies/remove_command.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/host/hostfiles.h"
 #include "engine/front/host/hostfiles.h"
@@ -223,7 +224,7 @@ static const struct command_row {
     [COMMAND_UNLINK] = {weblinkcmd_end, NEEDS_ENGINE},
     [COMMAND_STOP_SHARE] = {itemcmd_stop_share, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
     [COMMAND_UNPUBLISH] = {unpublish_run, NEEDS_LOGIN, TRAIT_EXACT_NAME},
-    [COMMAND_REMOVE] = {itemcmd_remove, NEEDS_ENGINE,
+    [COMMAND_REMOVE] = {remove_command_run, NEEDS_ENGINE,
                         TRAIT_EXACT_NAME | TRAIT_ENDS_FETCH},
     [COMMAND_UNDO] = {undo_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
     [COMMAND_TRASH] = {trashcmd_run, NEEDS_ENGINE},

@@ -9,6 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -213,6 +214,7 @@ struct question {
     inquiry_cb on_manifest;
     session_answer_cb on_call;
     bool seeks_holders, seeks_list;
+    json_t *confirmation; /* for copy.ask, or NULL */
     json_int_t since;
     void *arg;
     struct listing item;
@@ -259,7 +261,10 @@ static void answer(void *arg)
     }
     LIST_REMOVE((struct question *)arg, link);
     free(arg);
-    if (q.on_list != NULL && played_group_is_away()) {
+    if (q.confirmation != NULL) {
+        copywait_confirmed(family.core, q.confirmation);
+        json_decref(q.confirmation);
+    } else if (q.on_list != NULL && played_group_is_away()) {
         q.on_list(q.arg, P2P_ENOTRACKER, "away", NULL);
     } else if (q.on_manifest != NULL && played_group_is_away()) {
         q.on_manifest(q.arg, P2P_ENOTRACKER, "away", NULL);
@@ -323,14 +328,28 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
     inquiry_add(c, l, cb, arg);
 }
 
+/* The time decides whether another computer confirms a removed version. */
+static json_t *play_confirmation(const struct core *c, const char *method,
+                                 json_t *params)
+{
+    if (strcmp(method, "copy.ask") != 0 || world->now_ms % 2 != 0) {
+        return NULL;
+    }
+    return json_pack(
+        "{s:O,s:O,s:s,s:s}", "hash", json_object_get(params, "hash"), "ticket",
+        json_object_get(params, "ticket"), "user_id",
+        profile_user_id(c->profile), "computer", "00000000000000ff");
+}
+
 void route_call(const struct core *c, const char *label, const char *method,
                 json_t *params, session_answer_cb cb, void *arg)
 {
     const bool seeks_holders = strcmp(method, "swarm.locate") == 0 ||
                                strcmp(method, "swarm.peers") == 0;
 
-    (void)c, (void)label;
+    (void)label;
     ask((struct question){.on_call = cb,
+                          .confirmation = play_confirmation(c, method, params),
                           .seeks_holders = seeks_holders && world->sends_all,
                           .seeks_list = strcmp(method, "item.list") == 0,
                           .since = core_json_integer(params, "since"),
@@ -528,6 +547,7 @@ ALWAYS(size_t session_count(const struct session *s), 0)
 ALWAYS(size_t session_logins(const struct session *s), 1)
 ALWAYS(const char *session_refusal_at(const struct session *s, const char *pin),
        NULL)
+ALWAYS(bool route_is_connecting(const struct core *c, const char *label), false)
 ALWAYS(bool route_is_read_only(const struct core *c, const char *label), false)
 ALWAYS(bool route_is_writable(const struct core *c, const char *label),
        !played_group_is_away())

@@ -3,7 +3,6 @@
  * that nobody else has it. */
 #include "config.h"
 
-#include "engine/front/command/othercopy.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/store/item.h"
@@ -57,17 +56,6 @@ int wrap_plan_run(struct profiledb *db, const struct item_record *old,
 {
     check_writer("a plan", old);
     return real_plan_run(db, old, steps, e);
-}
-
-/* No tracker answers here. The time decides whether a copy is the last one. */
-WRAP(othercopy_ask);
-void wrap_othercopy_ask(struct core *c, struct transfer *t)
-{
-    (void)c;
-    if (!transfer_is_going(t)) {
-        transfer_delay_removal(t);
-        transfer_continue_removal(t, world->now_ms % 2 == 0);
-    }
 }
 
 WRAP(removal_take);

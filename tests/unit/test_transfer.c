@@ -1238,7 +1238,7 @@ static void transfer_remove_while_loading(void **state)
 {
     (void)state;
     start_loading(1);
-    transfer_remove_data(f.t, false, 2);
+    transfer_remove_data(f.t, false, 2, NULL);
     assert_answer(1, P2P_ECANCELED);
     assert_true(transfer_is_going(f.t));
     transfer_remove(f.t, 3);
@@ -1274,7 +1274,7 @@ static void transfer_remove_while_reverting(void **state)
         (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
         suspend_and_stop, f.t);
     loop_run(f.core.loop, "test");
-    transfer_remove_data(f.t, false, 1);
+    transfer_remove_data(f.t, false, 1, NULL);
     assert_null(f.on_forgotten);
     copylock_release(&lock);
     assert_waits(1);
@@ -1328,7 +1328,7 @@ static void transfer_remove_keeps_original(void **state)
     adopt(FILEJOB_SHARE, true, 0);
     opened(PIECES, false);
     admitted(0);
-    transfer_remove_data(f.t, false, 1);
+    transfer_remove_data(f.t, false, 1, NULL);
     assert_int_equal(f.removal, FILEJOB_REMOVE_NOTHING);
     forgotten(0);
     assert_answer(1, 0);
@@ -1339,12 +1339,12 @@ static void transfer_remove_fails(void **state)
 {
     (void)state;
     start_sharing();
-    transfer_remove_data(f.t, true, 1);
+    transfer_remove_data(f.t, true, 1, NULL);
     forgotten(P2P_EIO);
     assert_answer(1, P2P_EIO);
     assert_state(TRANSFER_FAILED);
     assert_false(transfer_is_going(f.t));
-    transfer_remove_data(f.t, true, 2);
+    transfer_remove_data(f.t, true, 2, NULL);
     forgotten(0);
     assert_answer(2, 0);
     assert_gone();
@@ -1371,23 +1371,6 @@ static void transfer_open_fails(void **state)
     assert_answer(4, P2P_EIO);
     transfer_remove(f.t, 5);
     assert_answer(5, 0);
-    assert_gone();
-}
-
-/* `remove` waits for the tracker's answer, and meanwhile the opening fails. */
-static void transfer_open_fails_during_delayed_removal(void **state)
-{
-    (void)state;
-    adopt(FILEJOB_DOWNLOAD, false, 1);
-    transfer_delay_removal(f.t);
-    transfer_remove_data(f.t, false, 2);
-    assert_answer(1, P2P_ECANCELED);
-    not_opened(P2P_EEXIST);
-    assert_ptr_equal(transfer_find(&f.core, "club", "song"), f.t);
-    assert_waits(2);
-    transfer_continue_removal(f.t, false);
-    assert_answer(2, 0);
-    assert_null(f.on_forgotten);
     assert_gone();
 }
 
@@ -1445,7 +1428,7 @@ static void ask_something(void)
         return;
     case 5:
         if (draw(8) == 0) {
-            transfer_remove_data(f.t, draw(2) == 0, request);
+            transfer_remove_data(f.t, draw(2) == 0, request, NULL);
             return;
         }
         __attribute__((fallthrough));
@@ -1608,7 +1591,6 @@ int main(void)
         TEST(transfer_remove_keeps_original),
         TEST(transfer_remove_fails),
         TEST(transfer_open_fails),
-        TEST(transfer_open_fails_during_delayed_removal),
         TEST(transfer_shut_down),
         TEST(transfer_in_any_order),
     };

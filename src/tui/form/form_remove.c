@@ -127,14 +127,14 @@ static void on_change(struct dialog *d)
     dialog_set_label(dialog_button(d, CONFIRM_YES), _(chosen(d)->button));
 }
 
-/* On a full disk --delete takes a last copy past the trash. A plain download
+/* On a full disk --delete takes the files past the trash. A plain download
  * is deleted without that option too, so there the user must have typed it. */
 static bool needs_delete_option(const struct ui *ui,
                                 const struct command *about)
 {
     const struct row_transfer *t = transfer_of(ui, about);
 
-    if (t == NULL || !t->is_only_here || t->is_original || t->is_adopted) {
+    if (t == NULL || t->is_original || t->is_adopted) {
         return true;
     }
     return command_has(about, COMMAND_OPTION_DELETE_ORIGINAL);

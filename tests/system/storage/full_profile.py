@@ -197,7 +197,8 @@ def removal_without_room(lab, alice):
 def removal_makes_room(alice):
     """Of a download that lies on the profile's disk."""
     fill(alice)
-    reply = alice.ask('remove lab spare.bin')
+    check('--delete' in alice.ask('remove lab spare.bin')['error']['message'], 'remove refuses')
+    reply = alice.ask('remove lab spare.bin --delete')
     check(reply['ok'] and not os.path.exists(alice.state + '/spare.bin'), 'remove makes room')
     alice.kill()
     make_room(alice)

@@ -5,7 +5,8 @@
 Each seed has a folder that Alice publishes and Bob downloads. The test knows every content by its
 hash. After each step, a computer must still have whatever was written there and never published,
 and whatever --keep or an open alarm holds. Once they are released and the period has passed,
-the trash must have no published content left.
+the trash must have no published content left. If both remove the folder at the same time, one of
+them must be able to restore each file.
 
 The seeds of a batch share their programs, settings and clock. The settings depend on the seed, and
 the clock jumps in fixed rounds, so a seed plays the same steps alone.
@@ -78,6 +79,7 @@ class Computer:
     def __init__(self, client: Client, item: str) -> None:
         self.client, self.item = client, item
         self.top = Path(client.home, item)
+        self.restored = Path(client.home, 'restored', item)
         self.version: Files = {}  # the one that its copy has
         self.unpublished: set[str] = set()
         self.kept: set[str] = set()
@@ -95,7 +97,17 @@ class Computer:
 
     def contents(self) -> set[str]:
         """An update may move a file either way meanwhile, so the folder is read twice."""
-        return {*read_files(self.top).values(), *self.trash(), *read_files(self.top).values()}
+        return {*read_files(self.top).values(), *self.trash(), *read_files(self.top).values(),
+                *read_files(self.restored).values()}
+
+    def start_in_shell(self, *words: str) -> subprocess.Popen:
+        """If the client is stopped, the command has an engine of its own."""
+        client = self.client
+        return subprocess.Popen(
+            [*client.prefix, os.path.join(BUILD, 'p2ptui'), '--config', client.lab.config,
+             '--state-dir', client.state, *client.listen, *client.options, *words],
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+            env=dict(os.environ, HOME=client.home, P2PTUI_PASSWORD='password of ' + client.name))
 
     def is_intact(self, version: Files) -> bool:
         return self.version == version and version.items() <= read_files(self.top).items()
@@ -136,6 +148,7 @@ class Play:
         self.published: set[str] = set()
         self.origins: dict[str, str] = collections.defaultdict(lambda: '.p2pignore')
         self.keeps = False
+        self.removed_by_all: Files = {}
         self.steps: list[str] = []
         self.findings: dict[str, str] = {}
         self.counts: collections.Counter = collections.Counter()
@@ -340,18 +353,54 @@ class Play:
                  self.wait: 3}
         self.random.choices(list(steps), list(steps.values()))[0]()
 
-    def release(self) -> None:
-        """End every hold. Then Alice may delete a version that only she has."""
-        self.get('--no-keep')
-        if self.random.random() < 0.5:
-            self.save(self.alice, ['last.jpg'])
-            self.share()
-            self.alice_edits()
-            self.dismiss()
-            self.alice.last_copy = (set(self.alice.version.values())
-                                    & set(read_files(self.alice.top).values()))
-            self.ask(self.alice, 'remove ITEM --delete')
+    def remove_last_copy(self) -> None:
+        self.save(self.alice, ['last.jpg'])
+        self.share()
+        self.alice_edits()
         self.dismiss()
+        self.alice.last_copy = (set(self.alice.version.values())
+                                & set(read_files(self.alice.top).values()))
+        self.ask(self.alice, 'remove ITEM --delete')
+
+    def remove_together(self) -> None:
+        """The seed decides whose engine does not run."""
+        stopped = [[], [self.bob], [self.alice], [self.alice, self.bob]][self.seed // 3 % 4]
+        self.save(self.alice, ['last.jpg'])
+        self.share()
+        self.get()
+        self.dismiss()
+        self.removed_by_all = self.alice.version
+        for computer in stopped:
+            stop(computer.client)
+        shells = [self.alice.start_in_shell('remove', 'club', self.item, '--delete'),
+                  self.bob.start_in_shell('remove', 'club', self.item)]
+        for computer, shell in zip((self.alice, self.bob), shells):
+            self.steps.append('%s$ remove, at the same time, %s an engine: %s' % (
+                computer.client.name, 'without' if computer in stopped else 'with',
+                shell.communicate(timeout=PATIENCE)[0].strip()))
+        start([computer.client for computer in stopped])
+        if any(shell.returncode != 0 for shell in shells):
+            raise Failure('remove fails')
+        self.counts['joint removals %s engines' % ('without' if stopped else 'with')] += 1
+
+    def release(self) -> None:
+        """End every hold. Then Alice deletes a version that only she has, or both delete theirs."""
+        self.get('--no-keep')
+        if self.seed % 3 == 0:
+            self.remove_last_copy()
+        else:
+            self.remove_together()
+        self.dismiss()
+
+    def restore_removed(self) -> None:
+        if not self.removed_by_all:
+            return
+        lost = set(self.removed_by_all.items())
+        for computer in self.alice, self.bob:
+            self.ask(computer, 'restore %s %s' % (computer.top, computer.restored))
+            lost -= read_files(computer.restored).items()
+        if lost:
+            self.find(LOST, 'nobody can restore %s' % sorted(path for path, _ in lost))
 
     def find(self, kind: str, text: str) -> None:
         if kind not in self.findings:
@@ -419,13 +468,22 @@ def start_programs(lab: Lab, settings: list[str]) -> list[Client]:
     return clients
 
 
-def restart(clients: list[Client]) -> None:
+def stop(client: Client) -> None:
+    client.do('list')  # its last command gives the exit status
+    client.stop()
+
+
+def start(clients: list[Client]) -> None:
     for client in clients:
-        client.do('list')  # its last command gives the exit status
-        client.stop()
         client.start()
     for client in clients:
         wait_for(lambda client=client: client.fresh('list_files club')['ok'], 'the tracker')
+
+
+def restart(clients: list[Client]) -> None:
+    for client in clients:
+        stop(client)
+    start(clients)
 
 
 def pass_days(lab: Lab, clients: list[Client], days: int) -> None:
@@ -488,6 +546,7 @@ def play_batch(seeds: list[int]) -> collections.Counter:
                 each(Play.check_expiry)
         each(Play.release)
         later(PERIOD - 1)
+        each(Play.restore_removed)
         for play in plays:
             play.alice.last_copy = set()
         later(2)
@@ -519,7 +578,9 @@ def main() -> None:
     if not numbers:
         check(all(counts[key] for key in ('waits that succeed', 'waits that fail', 'disk errors',
                                           'checks of files: kept', 'checks of files: last good',
-                                          'checks of files: last copy')), 'each rule was tried')
+                                          'checks of files: last copy',
+                                          'joint removals with engines',
+                                          'joint removals without engines')), 'each rule was tried')
         find_planted()
 
 

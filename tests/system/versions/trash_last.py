@@ -1,13 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`remove` takes last copies through the trash, and on a full disk the advice frees space."""
+"""`remove` takes copies through the trash, where they stay unless another computer confirms one.
+On a full disk the advice frees space."""
 import contextlib
 import os
 import re
+import shutil
+import signal
+import time
 from typing import Iterator
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, check, freeze, make_file, run, sha256, wait_for
 from folderlib import works
 from keeplib import Album, get, trashed
 from placelib import mounts, tree, try_namespace
@@ -43,8 +47,12 @@ def leave_alone(anna: Client, bob: Client, name: str = 'album') -> None:
 
 
 def wait_other_copy(member: Client) -> None:
-    """Until the tracker has heard of it, `remove` takes the member's copy for the last."""
+    """Until the tracker has heard of the other copy, it asks nobody."""
     wait_for(lambda: not all(row['own'] for row in member.do('copies club album')), 'another copy')
+
+
+def retentions(member: Client) -> set[str]:
+    return {row['retention'] for row in member.do('trash')}
 
 
 def last_version(lab: Lab, anna: Client, bob: Client) -> None:
@@ -54,11 +62,12 @@ def last_version(lab: Lab, anna: Client, bob: Client) -> None:
     copy = get(bob)
     whole = tree(copy)
     wait_other_copy(bob)
-    check('undo' in remove(bob) and not trashed(bob), 'with another copy it needs no trash')
+    check('undo' in remove(bob) and retentions(bob) == {'expires'}, 'another copy is confirmed')
     bob.do('undo')
+    check(tree(copy) == whole and not trashed(bob), 'undo takes it from the trash')
     leave_alone(anna, bob)
     check('30 days' in remove(bob) and not os.path.exists(copy), 'the last copy is removed')
-    check({row['retention'] for row in bob.do('trash')} == {'last_copy'}, 'to the trash')
+    check(retentions(bob) == {'last_copy'}, 'to the trash')
     bob.do('undo')
     check(tree(copy) == whole and not trashed(bob), 'undo takes it from there')
     remove(bob)
@@ -77,6 +86,7 @@ def freed_now(lab: Lab, anna: Client, bob: Client) -> None:
     get(bob)
     leave_alone(anna, bob)
     said = remove(bob)
+    check(re.search(r'30 days \(\d.* KiB\)', said), 'the answer gives the size: ' + said)
     spared = bob.do('trash --empty')
     check(len(spared) == 20 == len(trashed(bob)), 'without --all, --empty spares a last copy')
     bob.do('undo')
@@ -87,18 +97,75 @@ def freed_now(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('list')  # its last command gives the exit status
 
 
-def holder_long_gone(lab: Lab, anna: Client, bob: Client) -> None:
+def confirmed(lab: Lab, anna: Client, bob: Client) -> None:
     Album(lab, anna)
     get(bob)
     wait_other_copy(bob)
+    bob.do('set download.trash-days 0')
+    remove(bob)
+    rows = bob.do('trash')
+    check(len(rows) == 20 and all(0 < row['until'] - time.time() <= 600 for row in rows),
+          'no setting shortens the ten minutes of undo')
+    bob.do('set download.trash-days 30')
+    pass_days(lab, bob, 11 / 1440)
+    wait_for(lambda: not any(os.path.exists(row['place']) for row in rows), 'the expiry')
+    bob.refused('undo', 'not_found')
+    bob.do('list')  # its last command gives the exit status
+
+
+def listed_only(lab: Lab, anna: Client, bob: Client) -> None:
+    """The tracker lists a copy that nobody can confirm."""
+    album = Album(lab, anna)
+    get(bob)
+    wait_other_copy(bob)
     anna.stop()
-    remove(bob)
-    check(not trashed(bob), 'a computer that was just seen counts')
+    check('30 days' in remove(bob), 'a computer that was just seen does not count')
     bob.do('undo')
-    pass_days(lab, bob, 8)
-    wait_for(lambda: bob.ask('copies club album')['ok'], 'the tracker')
-    remove(bob)
-    check(len(trashed(bob)) == 20, 'after a week it does not')
+    anna.start()
+    wait_for(lambda: any(row['online'] and not row['own'] for row in bob.do('copies club album')),
+             'the seeder')
+    shutil.rmtree(album.path)
+    check('30 days' in remove(bob), 'nor does a seeder whose files are gone')
+    bob.do('undo')
+    lab.tracker.stop()
+    check('30 days' in remove(bob) and retentions(bob) == {'last_copy'}, 'nor a silent group')
+
+
+def interrupted_question(lab: Lab, anna: Client, bob: Client) -> None:
+    def begin_removal() -> None:
+        bob.send('remove club album')
+        wait_for(lambda: not os.path.exists(copy), 'the move to the trash')
+
+    Album(lab, anna)
+    copy = get(bob)
+    whole = tree(copy)
+    wait_other_copy(bob)
+    freeze(anna.process)
+    begin_removal()
+    check(shell(bob, 'p2ptui undo').returncode == 0, 'undo need not wait for the answer')
+    anna.process.send_signal(signal.SIGCONT)
+    check(bob.answer()['ok'] and tree(copy) == whole, 'and a late confirmation changes nothing')
+    freeze(anna.process)
+    begin_removal()
+    bob.kill()
+    anna.process.send_signal(signal.SIGCONT)
+    pass_days(lab, bob, 1)
+    check(retentions(bob) == {'last_copy'}, 'after a kill the files stay')
+    bob.do('restore ' + copy)
+    check(tree(copy) == whole, 'and can be restored')
+
+
+def without_engine(lab: Lab, anna: Client, bob: Client) -> None:
+    """The command's own engine asks, and reports the removal before it ends."""
+    Album(lab, anna)
+    for command, words in ('remove', 'undo'), ('forget', ''):
+        get(bob)
+        wait_other_copy(anna)
+        bob.stop()
+        done = shell(bob, 'p2ptui %s club album' % command)
+        check(done.returncode == 0 and words in done.stdout + done.stderr, done.stderr)
+        wait_for(lambda: all(row['own'] for row in anna.do('copies club album')), 'the report')
+        bob.start()
 
 
 def unpublished_edits(lab: Lab, anna: Client, bob: Client) -> None:
@@ -227,10 +294,9 @@ def full_profile(lab: Lab, anna: Client, _: Client) -> None:
             publish(anna, name, seed)
             cora.do('download_file club %s %s/' % (name, into))
         cora.do('follow club log --into ' + into)
-        leave_alone(anna, cora, 'last')
         fill_with_profile(cora, disk)
         done = shell(cora, 'p2ptui remove club last')
-        check(done.returncode != 0 and 'nothing else' in done.stderr and '--delete' in done.stderr
+        check(done.returncode != 0 and 'space' in done.stderr and '--delete' in done.stderr
               and os.path.exists(into + '/last'), 'remove refuses: ' + done.stderr)
         digest = publish(anna, 'log', 3)
         follow_advice(cora, wait_for(lambda: [entry['message'] for entry in cora.do('status')
@@ -244,8 +310,9 @@ def full_profile(lab: Lab, anna: Client, _: Client) -> None:
 
 def main() -> None:
     try_namespace()
-    run_parts(last_version, freed_now, holder_long_gone, unpublished_edits, edited_last_copy,
-              over_max, full_disk, last_copy_on_full_disk, full_profile)
+    run_parts(last_version, freed_now, confirmed, listed_only, interrupted_question, without_engine)
+    run_parts(unpublished_edits, edited_last_copy, over_max, full_disk, last_copy_on_full_disk,
+              full_profile)
 
 
 run(main)

@@ -12,7 +12,6 @@
 #include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/fetches.h"
-#include "engine/front/command/othercopy.h"
 #include "engine/front/command/repair.h"
 #include "engine/front/web/webcover.h"
 #include "engine/group/catalog/catalog.h"
@@ -42,7 +41,6 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/location/undo.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
 #include "util/err.h"
@@ -201,7 +199,6 @@ void itemcmd_list(struct core *c, const struct command *command)
     location_when_seen(c, on_seen, t);
 }
 
-/* The transfer a command names, or NULL after refusing. */
 void itemcmd_refuse(struct core *c, const struct command *command,
                     const struct err *e)
 {
@@ -237,7 +234,7 @@ void itemcmd_refuse(struct core *c, const struct command *command,
     core_reply(c, command->request, advice.code, advice.text);
 }
 
-static struct transfer *find(struct core *c, const struct command *command)
+struct transfer *itemcmd_find(struct core *c, const struct command *command)
 {
     struct transfer *t = NULL;
     struct index_row *row;
@@ -346,7 +343,7 @@ static void add_filter(struct rows *rows, const struct transfer *t)
 void itemcmd_info(struct core *c, const struct command *command)
 {
     struct index_row *ordered = pending_control_named(c, command);
-    struct transfer *t = ordered == NULL ? find(c, command) : NULL;
+    struct transfer *t = ordered == NULL ? itemcmd_find(c, command) : NULL;
     struct row_transfer row = {0};
     struct rows holder, rows;
 
@@ -397,7 +394,7 @@ void itemcmd_info(struct core *c, const struct command *command)
 
 void itemcmd_pieces(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = itemcmd_find(c, command);
 
     if (t != NULL) {
         transfer_receipt_reply(t, command->request);
@@ -423,7 +420,7 @@ static void on_served_peers(void *arg, const struct server_item_stats *items,
 
 void itemcmd_peers(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = itemcmd_find(c, command);
 
     if (t != NULL) {
         server_ask_stats(c->server, transfer_hash(t), on_served_peers,
@@ -561,7 +558,7 @@ static void one_or_all(struct core *c, const struct command *command,
         each_transfer(all);
         return;
     }
-    t = find(c, command);
+    t = itemcmd_find(c, command);
     if (t != NULL) {
         act(t, command->request);
     }
@@ -616,7 +613,7 @@ static bool download_again(struct core *c, const struct transfer *t,
 
 void itemcmd_verify(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = itemcmd_find(c, command);
 
     if (t == NULL) {
         return;
@@ -647,24 +644,11 @@ void itemcmd_note_stop(struct core *c, const struct command *command)
 
 void itemcmd_stop_share(struct core *c, const struct command *command)
 {
-    struct transfer *t = fetches_pause(c, command) ? NULL : find(c, command);
+    struct transfer *t =
+        fetches_pause(c, command) ? NULL : itemcmd_find(c, command);
 
     if (t != NULL) {
         transfer_pause(t, command->request);
-    }
-}
-
-void itemcmd_remove(struct core *c, const struct command *command)
-{
-    struct transfer *t = find(c, command);
-
-    if (t != NULL) {
-        webcover_removing(c, transfer_row(t), true, command->request);
-        undo_soon(c->undo, transfer_row(t));
-        othercopy_ask(c, t);
-        transfer_remove_data(
-            t, command_has(command, COMMAND_OPTION_DELETE_ORIGINAL),
-            command->request);
     }
 }
 
@@ -829,7 +813,7 @@ void itemcmd_clear(struct core *c, const struct command *command)
 
 void itemcmd_announce(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = itemcmd_find(c, command);
 
     if (t == NULL || core_refuse_without_tracker(c, command->request)) {
         return;
@@ -844,7 +828,7 @@ void itemcmd_announce(struct core *c, const struct command *command)
 
 void itemcmd_drop_peer(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = itemcmd_find(c, command);
     char text[ERR_TEXT_MAX];
 
     if (t == NULL) {

@@ -8,11 +8,15 @@
 struct core;
 struct command;
 struct err;
+struct transfer;
 
 /* Reply with `e`, the failure to find the command's item on this computer. For
  * a misspelt name, the reply suggests the item that is here. */
 void itemcmd_refuse(struct core *c, const struct command *command,
                     const struct err *e);
+
+/* Returns the transfer that a command names, or NULL after refusing it. */
+struct transfer *itemcmd_find(struct core *c, const struct command *command);
 
 void itemcmd_list_files(struct core *c, const struct command *command);
 void itemcmd_show_downloads(struct core *c, const struct command *command);
@@ -27,7 +31,6 @@ void itemcmd_sequential(struct core *c, const struct command *command);
 void itemcmd_verify(struct core *c, const struct command *command);
 void itemcmd_note_stop(struct core *c, const struct command *command);
 void itemcmd_stop_share(struct core *c, const struct command *command);
-void itemcmd_remove(struct core *c, const struct command *command);
 void itemcmd_forget(struct core *c, const struct command *command);
 void itemcmd_clear(struct core *c, const struct command *command);
 void itemcmd_announce(struct core *c, const struct command *command);

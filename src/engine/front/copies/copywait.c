@@ -11,6 +11,7 @@
 #include "crypto/random.h"
 #include "engine/core/state/task.h"
 #include "engine/front/copies/copylist.h"
+#include "engine/front/copies/remove_command.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -153,6 +154,8 @@ void copywait_confirmed(struct core *c, json_t *params)
 
     if (w != NULL) {
         confirm(w, params);
+    } else {
+        remove_command_confirmed(c, params);
     }
 }
 

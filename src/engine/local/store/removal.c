@@ -717,7 +717,7 @@ static bool is_base_of(const struct item_record *there,
            there->listing.serial < r->listing.serial;
 }
 
-static int check_vacant(struct profiledb *db, const struct item_record *r,
+static int check_vacant(const struct item_record *r,
                         const struct item_record *there, struct err *e)
 {
     /* `remove` would delete what lies aside. */
@@ -731,7 +731,15 @@ static int check_vacant(struct profiledb *db, const struct item_record *r,
                        _("%s is on this computer again; 'remove' that first"),
                        r->name);
     }
-    return is_on_other_disk(db, r) || is_unmounted(db, r)
+    return 0;
+}
+
+static int check_disk(struct profiledb *db, const struct item_record *r,
+                      const char *rescued, struct err *e)
+{
+    const bool lacks_rescued = rescued != NULL && access(rescued, F_OK) < 0;
+
+    return lacks_rescued || is_on_other_disk(db, r) || is_unmounted(db, r)
                ? err_set(e, P2P_ENOENT,
                          _("what was removed from %s/%s is "
                            "not there; plug that disk in"),
@@ -746,7 +754,8 @@ static int undo(struct profiledb *db, struct index_key key, const char *rescued,
     int rv = item_load_aside(db, key, &r, e);
 
     there = rv == 0 ? item_load_at(db, r->copy, NULL) : NULL;
-    rv = rv == 0 ? check_vacant(db, r, there, e) : rv;
+    rv = rv == 0 ? check_vacant(r, there, e) : rv;
+    rv = rv == 0 ? check_disk(db, r, rescued, e) : rv;
     rv = rv == 0 ? bring_back(db, r, rescued, e) : rv;
     if (rv == 0 && there != NULL) {
         item_forget_row(db, item_key(there));
@@ -814,6 +823,23 @@ int64_t removal_clear(struct profiledb *db)
     return next;
 }
 
+/* A place is empty if all files have gone to the trash instead. */
+static bool has_data(const char *path)
+{
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
+    bool has_any = false;
+
+    while (dir != NULL && !has_any && (entry = readdir(dir)) != NULL) {
+        has_any =
+            strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    return has_any;
+}
+
 static bool lies_on(struct profiledb *db, struct index_key key, dev_t disk)
 {
     struct item_record *r = NULL;
@@ -826,7 +852,8 @@ static bool lies_on(struct profiledb *db, struct index_key key, dev_t disk)
     for (place = 0; place < PLACES && !result; place++) {
         char *path = place_path(db, r, place);
 
-        result = diskping_answers(path, DISKPING_BRIEF) && is_on(path, disk);
+        result = diskping_answers(path, DISKPING_BRIEF) && is_on(path, disk) &&
+                 has_data(path);
         free(path);
     }
     item_record_free(r);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/removal.h"
@@ -122,6 +123,20 @@ void trash_settle(struct profiledb *db, const char *place)
     prune_place(db, place);
 }
 
+void trash_confirm_removal(struct profiledb *db, const char *place)
+{
+    struct bins list = trash_load(db, place);
+    struct keylock lock;
+
+    if (list.count == 1 && trash_lock_bin(&lock, db, list.all)) {
+        list.all->is_confirmed = true;
+        trash_save_bin(db, list.all);
+        trash_measure_place(db, place);
+        keylock_release(&lock);
+    }
+    trash_free_bins(list);
+}
+
 static void delete_link(void *open, const char *path, uint64_t size)
 {
     struct open_bin *o = open;
@@ -163,7 +178,8 @@ static void sweep_file(void *sweep, const char *path, uint64_t size)
 
 static bool is_due(const struct bin *b)
 {
-    return trash_keeps_nothing() || trash_is_expired(b->time_ms);
+    return b->is_confirmed || trash_keeps_nothing() ||
+           trash_is_expired(b->time_ms);
 }
 
 static bool is_lost(const struct open_bin *o)
@@ -234,6 +250,22 @@ static void expire_near(struct profiledb *db, const char *path)
 void trash_expire(struct profiledb *db)
 {
     expire_near(db, "");
+}
+
+void trash_expire_removals(struct profiledb *db)
+{
+    struct bins list = trash_load(db, "");
+    struct map *alarms = map_new();
+
+    for (size_t i = 0; i < list.count && !disk_is_ending(); i++) {
+        struct bin *b = &list.all[i];
+
+        if (b->is_confirmed && diskping_answers(b->place, DISKPING_SPIN_UP)) {
+            trash_sweep(db, b, alarms, TRASH_FOR_AGE);
+        }
+    }
+    trash_free_alarms(alarms);
+    trash_free_bins(list);
 }
 
 /* ---- Listing ------------------------------------------------------------ */
@@ -406,6 +438,7 @@ void trash_empty(struct profiledb *db, struct trash_emptying *e)
 /* ---- Finding files ------------------------------------------------------ */
 
 struct item_search {
+    struct profiledb *db;
     const struct item_record *record;
     trash_root_cb found;
     void *arg;
@@ -419,6 +452,28 @@ static bool is_of_item(void *search, const struct trash_proof *head)
 
     return text_equal(head->group_id, s->record->listing.group) &&
            text_equal(head->by, s->record->listing.by);
+}
+
+/* Such a bin is no source of files, since it goes within minutes. */
+static bool is_confirmed_removal(struct profiledb *db,
+                                 const struct trash_proof *head)
+{
+    struct bins list = {0};
+    bool is_confirmed;
+
+    if (head->removed_ms != 0) {
+        list = trash_load(db, head->place);
+    }
+    is_confirmed = list.count == 1 && list.all->is_confirmed;
+    trash_free_bins(list);
+    return is_confirmed;
+}
+
+static bool is_source(void *search, const struct trash_proof *head)
+{
+    const struct item_search *s = search;
+
+    return is_of_item(search, head) && !is_confirmed_removal(s->db, head);
 }
 
 static void offer_roots(void *search, struct trash_proof *p)
@@ -438,10 +493,10 @@ static void offer_roots(void *search, struct trash_proof *p)
 void trash_each_root(struct profiledb *db, const struct item_record *r,
                      trash_root_cb found, void *arg)
 {
-    struct item_search s = {.record = r, .found = found, .arg = arg};
+    struct item_search s = {.db = db, .record = r, .found = found, .arg = arg};
 
     trash_proof_each(db, r->group, r->name,
-                     (struct proof_search){is_of_item, offer_roots, &s});
+                     (struct proof_search){is_source, offer_roots, &s});
 }
 
 static bool is_of_removal(void *search, const struct trash_proof *head)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* trash: keeps the files that updates have replaced or removed, and the last
- * copies that `remove` has taken.
+/* trash: keeps the files that updates have replaced or removed, and the copies
+ * that `remove` has taken.
  *
  * The rule: without --all, a file is deleted only if it is provably an
  * unchanged published revision, and neither --keep nor an open mass change
@@ -64,6 +64,10 @@ uint64_t trash_size(struct profiledb *db, const char *directory);
 void trash_make_room(struct profiledb *db, const char *directory,
                      const char *disk, uint64_t bytes);
 
+/* Delete the confirmed removals on the same disk as the path `disk`, whatever
+ * the settings say. `undo` can then no longer restore them. */
+void trash_drop_removals(struct profiledb *db, const char *disk);
+
 /* What to tell a user whose disk is full. The caller frees both texts. */
 struct trash_advice {
     /* Which items hold space in the trash, and the commands that free it. NULL
@@ -84,6 +88,8 @@ void trash_start(struct profiledb *db, bool has_history);
 bool trash_is_expired(int64_t since_ms);
 /* Delete the files that have expired. */
 void trash_expire(struct profiledb *db);
+/* The same, but only for confirmed removals (trash_confirm_removal()). */
+void trash_expire_removals(struct profiledb *db);
 
 /* Update the stored sizes, after files were moved back from the trash to the
  * copy at `path`. */
@@ -198,6 +204,10 @@ void trash_settle(struct profiledb *db, const char *place);
  * for free(), or NULL. Needs no lock. */
 char *trash_find_removal(struct profiledb *db, const struct item_record *r,
                          int64_t removed_ms);
+
+/* Note that another computer has the version that a removal has put into the
+ * bin `place`, so that its files expire with `undo`. Takes the lock itself. */
+void trash_confirm_removal(struct profiledb *db, const char *place);
 
 /* Tidy that bin after `undo` has taken the files back. */
 void trash_settle_undone(struct profiledb *db, const char *place);

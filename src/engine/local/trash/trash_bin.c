@@ -56,6 +56,7 @@ void trash_save_bin(struct profiledb *db, const struct bin *b)
     pack_number(&value, b->disk_size);
     pack_number(&value, b->spared);
     pack_text(&value, b->top);
+    pack_number(&value, b->is_confirmed);
     if (b->archived > 0) {
         atomic_store(&has_archives, true);
     }
@@ -87,6 +88,7 @@ static void add_row(void *arg, const struct profiledb_row *row)
     b->disk_size = unpack_number(&u);
     b->spared = unpack_number(&u);
     b->top = mem_strdup(unpack_text(&u));
+    b->is_confirmed = unpack_number(&u) != 0;
     if (b->archived > 0) {
         atomic_store(&has_archives, true);
     }
@@ -222,6 +224,7 @@ bool trash_lock_bin(struct keylock *l, struct profiledb *db, struct bin *b)
     }
     has_moved = strcmp(b->home, now.all->home) != 0;
     mem_set_string(&b->home, now.all->home);
+    b->is_confirmed = now.all->is_confirmed;
     b->bytes = now.all->bytes;
     b->archived = now.all->archived;
     b->disk_size = now.all->disk_size;

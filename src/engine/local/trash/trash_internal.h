@@ -23,6 +23,9 @@ struct profiledb;
 struct bin {
     char *place, *home, *group, *name;
     int64_t time_ms;
+    /* It is from a removal, and another computer has confirmed that version.
+     * The files that expire with `undo` then do not count in `bytes`. */
+    bool is_confirmed;
     uint64_t bytes;
     /* The part of `bytes` that --keep holds and, if that is not 0, the size of
      * the bin's disk. */
@@ -76,6 +79,7 @@ struct open_bin {
     struct trash_proof *proof;
     int fd; /* -1 while its disk is missing */
     bool is_in_use, has_ctimes;
+    bool awaits_undo; /* it is confirmed, and `undo` may still need it */
     int64_t keep_end; /* when its copy got --no-keep; else 0 */
     const struct trash_alarm *alarm;
     bool has_deleted;

@@ -22,7 +22,7 @@ static void count_file(void *sizes, const char *path, uint64_t size)
     const struct trash_verdict verdict =
         trash_judge(s->open, path, PROOF_BY_MTIME);
 
-    s->bytes += size;
+    s->bytes += s->open->bin->is_confirmed && verdict.may_delete ? 0 : size;
     s->spared += trash_is_spared(verdict) ? size : 0;
     s->archived += verdict.retention == TRASH_ARCHIVED ? size : 0;
     if (s->top == NULL) {

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "engine/local/disk/diskping.h"
+#include "engine/local/store/removal.h"
 #include "engine/local/trash/trash.h"
 #include "engine/local/trash/trash_internal.h"
 #include "msgq/status.h"
@@ -70,6 +71,29 @@ void trash_make_room(struct profiledb *db, const char *directory,
                               : is_on_device(b, device)) {
             trash_sweep(db, b, alarms, TRASH_FOR_SPACE);
             freed += before > b->bytes ? before - b->bytes : 0;
+        }
+    }
+    trash_free_alarms(alarms);
+    trash_free_bins(list);
+}
+
+void trash_drop_removals(struct profiledb *db, const char *disk)
+{
+    struct bins list = trash_load(db, "");
+    struct map *alarms = map_new();
+    dev_t device = 0;
+    const bool has_disk = list.count > 0 && find_disk(disk, &device);
+
+    for (size_t i = 0; has_disk && i < list.count; i++) {
+        struct bin *b = &list.all[i];
+
+        if (b->is_confirmed && is_on_device(b, device)) {
+            struct trash_proof *proof =
+                trash_proof_load(db, b->group, b->name, b->place);
+
+            removal_end_undo(db, proof->removed_ms);
+            trash_proof_free(proof);
+            trash_sweep(db, b, alarms, TRASH_FOR_SPACE);
         }
     }
     trash_free_alarms(alarms);

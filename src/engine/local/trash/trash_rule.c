@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
@@ -15,16 +16,22 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/masschange_store.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/removal.h"
 #include "engine/local/trash/trash.h"
 #include "engine/local/trash/trash_clock.h"
 #include "engine/local/trash/trash_internal.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { LAST_COPY_S = TRASH_LAST_COPY_DAYS * 86400 };
+enum {
+    LAST_COPY_S = TRASH_LAST_COPY_DAYS * 86400,
+    UNDO_RUN_S = 30, /* for an `undo` that began at the last moment */
+};
 
 /* An item's latest mass change. The fields are as in struct masschange_row. */
 struct trash_alarm {
@@ -89,6 +96,20 @@ void trash_free_alarms(struct map *alarms)
     map_free(alarms, free_alarm);
 }
 
+static int64_t undo_deadline(const struct trash_proof *proof)
+{
+    return proof->removed_ms / 1000 + REMOVAL_KEEP_S;
+}
+
+static bool can_undo(const struct open_bin *o, const uint8_t copy[INDEX_HASH])
+{
+    struct index_key key = {0};
+
+    memcpy(key.copy, copy, INDEX_HASH);
+    return clock_wall() < undo_deadline(o->proof) + UNDO_RUN_S &&
+           item_find_aside(o->db, &key) == o->proof->removed_ms;
+}
+
 struct open_bin trash_open_bin(struct profiledb *db, struct bin *b,
                                struct map *alarms)
 {
@@ -103,6 +124,7 @@ struct open_bin trash_open_bin(struct profiledb *db, struct bin *b,
     char *name = trash_proof_find_copy(o.proof, b->name, copy);
 
     o.keep_end = name != NULL ? kept_end_time(db, copy) : 0;
+    o.awaits_undo = b->is_confirmed && name != NULL && can_undo(&o, copy);
     o.alarm = find_alarm(&o, alarms);
     if (o.fd >= 0 && !o.is_in_use) {
         trash_proof_decide_keep(o.proof, o.fd);
@@ -155,6 +177,10 @@ struct trash_verdict trash_judge(struct open_bin *o, const char *path,
         !trash_proof_check(o->db, o->proof, o->fd, entry, rigor)) {
         return (struct trash_verdict){.retention = TRASH_OWN_WORK};
     }
+    if (o->bin->is_confirmed) {
+        return (struct trash_verdict){true, TRASH_EXPIRES,
+                                      undo_deadline(o->proof)};
+    }
     if (entry->keep != PROOF_KEEP_NO && o->keep_end == 0) {
         return (struct trash_verdict){.retention = TRASH_ARCHIVED};
     }
@@ -186,6 +212,9 @@ static bool is_chosen(const struct open_bin *o, struct trash_verdict verdict,
     }
     if (cause == TRASH_FOR_EMPTY) {
         return !trash_is_spared(verdict);
+    }
+    if (o->bin->is_confirmed) {
+        return !o->awaits_undo;
     }
     if (verdict.retention == TRASH_LAST_COPY &&
         now < o->bin->time_ms / 1000 + LAST_COPY_S) {

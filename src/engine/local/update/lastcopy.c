@@ -38,7 +38,8 @@ struct rescue {
     struct bitfield *unchanged;
     struct planfile *files; /* what goes to the trash */
     size_t count, moved;
-    bool has_edits;
+    uint64_t published_bytes; /* of the files without edits */
+    bool has_edits, has_published;
 };
 
 static void add_file(struct rescue *x, struct planfile f)
@@ -54,8 +55,7 @@ static bool is_edited(const struct rescue *x, size_t file)
     return x->unchanged != NULL && !bitfield_test(x->unchanged, (uint32_t)file);
 }
 
-static void choose_files(struct rescue *x, const struct bitfield *placed,
-                         bool is_last)
+static void choose_files(struct rescue *x, const struct bitfield *placed)
 {
     const struct item_record *r = x->record;
 
@@ -63,7 +63,7 @@ static void choose_files(struct rescue *x, const struct bitfield *placed,
         struct planfile f;
         struct stat status;
 
-        if (!choice_has(placed, i) || !(is_last || is_edited(x, i))) {
+        if (!choice_has(placed, i)) {
             continue;
         }
         f = planfile_describe(r, r->file_name, i);
@@ -75,7 +75,12 @@ static void choose_files(struct rescue *x, const struct bitfield *placed,
         if (!is_edited(x, i) && r->stamps != NULL) {
             f.stamp = r->stamps[i];
         }
-        x->has_edits |= is_edited(x, i);
+        if (is_edited(x, i)) {
+            x->has_edits = true;
+        } else {
+            x->has_published = true;
+            x->published_bytes += f.size;
+        }
         add_file(x, f);
     }
 }
@@ -89,6 +94,7 @@ static void choose_links(struct rescue *x)
             planfile_describe(r, r->file_name, r->manifest->file_count + i);
 
         if (f.link != NULL && extras_is_link(x->home, f.path, f.link)) {
+            x->has_published = true;
             add_file(x, f);
         } else {
             planfile_close(&f);
@@ -200,6 +206,8 @@ static int take(struct rescue *x, struct lastcopy_order *order,
 
     if (rv == 0) {
         order->outcome = x->has_edits ? LASTCOPY_EDITS : LASTCOPY_TRASHED;
+        order->bin = x->has_published ? mem_strdup(x->place) : NULL;
+        order->bytes = x->published_bytes;
         return 0;
     }
     if (!err_is_no_room(rv)) {
@@ -207,9 +215,8 @@ static int take(struct rescue *x, struct lastcopy_order *order,
     }
     if (!order->may_delete) {
         return err_set(e, rv,
-                       _("nothing else is known to have these files, and there "
-                         "is no room to record them in the trash; with "
-                         "--delete they are deleted at once"));
+                       _("there is not enough space to move these files to the "
+                         "trash; with --delete they are deleted at once"));
     }
     order->outcome = x->has_edits ? LASTCOPY_EDITS_STAY : LASTCOPY_DELETED;
     return removal_take(x->db, x->record, x->has_edits ? x->unchanged : placed,
@@ -235,9 +242,9 @@ int lastcopy_remove(void *order, struct profiledb *db,
         x.unchanged = removal_unchanged(r, placed, &changed);
     }
     if (x.home >= 0) {
-        choose_files(&x, placed, !o->has_other_copy);
+        choose_files(&x, placed);
     }
-    if (x.count > 0 && !o->has_other_copy) {
+    if (x.count > 0) {
         choose_links(&x);
     }
     o->outcome = LASTCOPY_NONE;

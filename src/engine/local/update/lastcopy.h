@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* lastcopy: removes a copy as removal.h does, except that files which may exist
- * nowhere else go to the trash: all of a version that no other computer has,
- * and an original's unpublished edits. For workers. */
+/* lastcopy: removes a copy as removal.h does, except that its files go to the
+ * trash, since they may exist nowhere else. Only partial data is put aside. For
+ * workers. */
 #ifndef P2P_ENGINE_LASTCOPY_H
 #define P2P_ENGINE_LASTCOPY_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct bitfield;
 struct err;
@@ -22,9 +23,12 @@ enum lastcopy_outcome {
 };
 
 struct lastcopy_order {
-    bool has_other_copy; /* another computer has this version */
-    bool may_delete;     /* --delete: a full disk does not stop the removal */
-    enum lastcopy_outcome outcome; /* the result */
+    bool may_delete; /* --delete: a full disk does not stop the removal */
+    /* The results. `bin` is the bin that has got published files, for free(),
+     * or NULL; `bytes` is their size. */
+    enum lastcopy_outcome outcome;
+    char *bin;
+    uint64_t bytes;
 };
 
 /* Remove the `placed` files (NULL: all) of `r`. `order` is a struct

@@ -67,6 +67,8 @@ static void look_work(void *arg)
     if (l->free < l->wanted + l->reserve && content_db(l->content) != NULL) {
         removal_make_room(content_db(l->content),
                           storage_directory(content_storage(l->content)));
+        trash_drop_removals(content_db(l->content),
+                            storage_directory(content_storage(l->content)));
         measure(l);
     }
     if (l->free < l->wanted + l->reserve && content_db(l->content) != NULL) {

@@ -75,6 +75,7 @@ static void clear_work(void *arg)
     struct clearing *k = arg;
 
     k->next = removal_clear(k->db);
+    trash_expire_removals(k->db);
 }
 
 static void clear_done(void *arg)

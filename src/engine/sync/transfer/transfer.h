@@ -98,15 +98,23 @@ void transfer_remove(struct transfer *t, uint64_t request);
  * get the answer of `next`, if that is. Either may be NULL. */
 void transfer_pass_waiters(struct transfer *t, struct transfer *next);
 
-/* Remove it with what was downloaded. An original that is shared from where it
- * lies is only deleted when `with_original` says so. */
-void transfer_remove_data(struct transfer *t, bool with_original,
-                          uint64_t request);
+/* A copy whose version `remove` has moved to the trash. It has no row any more,
+ * and its `request` is not answered yet. */
+struct trashed_copy {
+    uint64_t request;
+    struct index_key key;
+    char *group, *name, *bin;
+    /* The answer, if another computer confirms the version, and if not. */
+    char *text_if_confirmed, *text_otherwise;
+};
+typedef void (*transfer_trashed_cb)(struct core *c,
+                                    const struct trashed_copy *copy);
 
-/* Let a removal wait until it is known whether another computer has the
- * version. Otherwise the copy counts as the last one (lastcopy.h). */
-void transfer_delay_removal(struct transfer *t);
-void transfer_continue_removal(struct transfer *t, bool has_other_copy);
+/* Remove it with what was downloaded. An original that is shared from where it
+ * lies is only deleted when `with_original` says so. If published files go to
+ * the trash, `on_trashed` takes over the request. */
+void transfer_remove_data(struct transfer *t, bool with_original,
+                          uint64_t request, transfer_trashed_cb on_trashed);
 
 /* True while the files of an item from the profile are being
  * opened: `cb` is called later, and may have to wait again. While the engine

@@ -29,6 +29,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/units.h"
 
 void transfer_drop(struct transfer *t)
 {
@@ -52,6 +53,7 @@ void transfer_drop(struct transfer *t)
     free(t->stall.advice);
     timer_free(t->recheck.timer);
     choice_tally_free(t->sum);
+    free(t->last_copy.bin);
     free(t->reason);
     free(t->unreadable);
     free(t);
@@ -89,65 +91,67 @@ static void transfer_forget(struct transfer *t)
     transfer_unlist(c, row, was_update);
 }
 
-/* Say what became of files that may exist nowhere else; free(). */
-static char *describe_last_copy(const struct transfer *t, const char *name)
+/* Say what became of the files that were meant for the trash; free(). */
+static char *describe_trashed(const struct transfer *t, const char *name,
+                              bool is_last)
 {
     const enum lastcopy_outcome outcome = t->last_copy.outcome;
     char *path = mem_join(t->record->directory, t->record->file_name);
     char *remedy =
         status_inline(status_command("trash", "--empty", path, "--all", NULL));
-    char *text;
+    char size[UNITS_TEXT], *text;
 
-    switch (outcome) {
-    case LASTCOPY_EDITS:
-        text = t->last_copy.has_other_copy
-                   ? mem_printf(
-                         _("%s is removed. Your unpublished edits stay in the "
-                           "trash; %s deletes them for good"),
-                         name, remedy)
-                   : mem_printf(
-                         ngettext("%s is removed. No other computer is known "
-                                  "to have it, so it stays in the trash for %d "
-                                  "day, and your unpublished edits stay there "
-                                  "without a limit; %s deletes both for good",
-                                  "%s is removed. No other computer is known "
-                                  "to have it, so it stays in the trash for %d "
-                                  "days, and your unpublished edits stay there "
-                                  "without a limit; %s deletes both for good",
-                                  TRASH_LAST_COPY_DAYS),
-                         name, TRASH_LAST_COPY_DAYS, remedy);
-        break;
-    case LASTCOPY_DELETED:
+    (void)units_size(t->last_copy.bytes, size);
+    if (outcome == LASTCOPY_DELETED) {
         text = mem_printf(
             _("%s is deleted for good, since the trash had no room"), name);
-        break;
-    case LASTCOPY_EDITS_STAY:
+    } else if (outcome == LASTCOPY_EDITS_STAY) {
         text = mem_printf(_("%s is deleted for good, since the trash had no "
                             "room; your unpublished edits stay in %s"),
                           name, path);
-        break;
-    default:
+    } else if (outcome == LASTCOPY_EDITS && !is_last) {
+        text = mem_printf(_("%s is removed. Your unpublished edits stay in the "
+                            "trash; %s deletes them for good"),
+                          name, remedy);
+    } else if (outcome == LASTCOPY_EDITS) {
         text = mem_printf(
             ngettext(
-                "%s is removed. No other computer is known to have it, so it "
-                "stays in the trash for %d day; %s deletes it for good, "
-                "with its older files",
-                "%s is removed. No other computer is known to have it, so it "
-                "stays in the trash for %d days; %s deletes it for good, "
-                "with its older files",
+                "%s is removed. No other computer has confirmed a copy, "
+                "so its files (%s) stay in the trash for %d day, and your "
+                "unpublished edits stay there without a limit; %s deletes "
+                "both for good",
+                "%s is removed. No other computer has confirmed a copy, "
+                "so its files (%s) stay in the trash for %d days, and your "
+                "unpublished edits stay there without a limit; %s deletes "
+                "both for good",
                 TRASH_LAST_COPY_DAYS),
-            name, TRASH_LAST_COPY_DAYS, remedy);
+            name, size, TRASH_LAST_COPY_DAYS, remedy);
+    } else {
+        text = mem_printf(
+            ngettext("%s is removed. No other computer has confirmed a copy, "
+                     "so it stays in the trash for %d day (%s); %s deletes it "
+                     "for good, with its older files",
+                     "%s is removed. No other computer has confirmed a copy, "
+                     "so it stays in the trash for %d days (%s); %s deletes it "
+                     "for good, with its older files",
+                     TRASH_LAST_COPY_DAYS),
+            name, TRASH_LAST_COPY_DAYS, size, remedy);
     }
     free(remedy);
     free(path);
     return text;
 }
 
-/* Answer the remove command with what became of the data. `changed` describes
- * locally changed files that were kept, or is NULL. */
-static void tell_removed(struct transfer *t, const char *changed)
+/* Returns the answer to the remove command, for free(), or NULL. `changed`
+ * describes locally changed files that were kept, or is NULL. `is_last`: the
+ * version stays in the trash as a last copy. */
+static char *describe_removal(const struct transfer *t, const char *changed,
+                              bool is_last)
 {
     const struct item_record *r = t->record;
+    const enum lastcopy_outcome outcome = t->last_copy.outcome;
+    const bool leaves_nothing =
+        outcome == LASTCOPY_NONE || (outcome == LASTCOPY_TRASHED && !is_last);
     char *name = t->row->role == INDEX_FURTHER &&
                          t->data == TRANSFER_DATA_GOES && !t->is_update
                      ? mem_join(r->directory, r->file_name)
@@ -158,8 +162,8 @@ static void tell_removed(struct transfer *t, const char *changed)
         text =
             mem_printf(_("the update of %s is ended; what is in %s/%s stays"),
                        name, r->directory, r->file_name);
-    } else if (t->last_copy.outcome != LASTCOPY_NONE) {
-        char *fate = describe_last_copy(t, name);
+    } else if (!leaves_nothing) {
+        char *fate = describe_trashed(t, name, is_last);
 
         text = changed != NULL
                    ? mem_printf(_("%s. What has changed on disk stays: %s"),
@@ -184,9 +188,47 @@ static void tell_removed(struct transfer *t, const char *changed)
                             "there"),
                           name, r->directory, r->file_name);
     }
-    core_reply(t->core, t->remove_request, 0, text);
     free(name);
+    return text;
+}
+
+/* The row goes first, so that this computer can confirm nobody else's removal
+ * once it has asked. */
+static void hand_over_trashed(struct transfer *t, const char *changed)
+{
+    const transfer_trashed_cb on_trashed = t->on_trashed;
+    struct core *c = t->core;
+    const struct trashed_copy copy = {
+        .request = t->remove_request,
+        .key = t->row->key,
+        .group = mem_strdup(t->row->group),
+        .name = mem_strdup(t->row->name),
+        .bin = mem_strdup(t->last_copy.bin),
+        .text_if_confirmed = describe_removal(t, changed, false),
+        .text_otherwise = describe_removal(t, changed, true)};
+
+    transfer_forget(t);
+    on_trashed(c, &copy);
+    free(copy.group);
+    free(copy.name);
+    free(copy.bin);
+    free(copy.text_if_confirmed);
+    free(copy.text_otherwise);
+}
+
+static void end_removal(struct transfer *t, const char *changed)
+{
+    const bool has_trashed_version = t->last_copy.bin != NULL;
+    char *text;
+
+    if (has_trashed_version && t->on_trashed != NULL) {
+        hand_over_trashed(t, changed);
+        return;
+    }
+    text = describe_removal(t, changed, has_trashed_version);
+    core_reply(t->core, t->remove_request, 0, text);
     free(text);
+    transfer_forget(t);
 }
 
 /* Report a failed removal. One that has no request, such as those of `clear` or
@@ -207,13 +249,13 @@ static void on_forgotten(void *arg, int code, const char *why)
     t->jobs--;
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));
     if (code == 0) {
-        tell_removed(t, why);
-        transfer_forget(t);
+        end_removal(t, why);
         return;
     }
     refuse_removal(t, code, why);
     /* The item is still stored on disk, so it stays in the list. */
     t->remove_request = 0;
+    t->on_trashed = NULL;
     t->last_copy = (struct lastcopy_order){0};
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
@@ -337,7 +379,7 @@ static bool is_in_original(const struct transfer *t)
 }
 
 void transfer_remove_data(struct transfer *t, bool with_original,
-                          uint64_t request)
+                          uint64_t request, transfer_trashed_cb on_trashed)
 {
     bool keeps = !with_original && !t->is_update &&
                  (t->record->is_original ||
@@ -346,18 +388,7 @@ void transfer_remove_data(struct transfer *t, bool with_original,
 
     if (!transfer_is_going(t)) {
         t->last_copy.may_delete = with_original;
+        t->on_trashed = on_trashed;
     }
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
-}
-
-void transfer_delay_removal(struct transfer *t)
-{
-    t->jobs++;
-}
-
-void transfer_continue_removal(struct transfer *t, bool has_other_copy)
-{
-    t->jobs--;
-    t->last_copy.has_other_copy = has_other_copy;
-    transfer_touch(t);
 }

@@ -24,6 +24,7 @@
 #include "engine/sync/transfer/transfer_decide.h"
 #include "wire/manifest.h"
 
+struct trashed_copy;
 struct core;
 struct content;
 struct index_row;
@@ -219,6 +220,8 @@ struct transfer {
     enum transfer_data data;
     struct lastcopy_order last_copy;
     uint64_t remove_request;
+    /* Takes over `remove_request` (transfer.h), or is NULL. */
+    void (*on_trashed)(struct core *c, const struct trashed_copy *copy);
 };
 
 void transfer_stage_init(struct transfer *t);
