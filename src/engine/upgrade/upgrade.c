@@ -32,6 +32,7 @@
 #include "engine/upgrade/oldtrash.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
+#include "engine/upgrade/upgrade_private.h"
 #include "engine/upgrade/upgrade_step.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -67,6 +68,7 @@ static const struct step steps[] = {
     {"old notes dropped", oldstatus_drop_notes},
     {"selections converted", oldselections_convert},
     {"clocks converted", oldclocks_convert},
+    {"private entries sampled", upgrade_private_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

@@ -51,7 +51,7 @@ def damaged(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a b.raw 2024/c 2024/taxes/x album/d album/e.raw',
                {'': '/b.raw\n2024/taxes/', 'album': '*.raw'})
     share(anna, top)
-    damage(anna, 'patterns /', 'nested patterns ', 'ignored entry ')
+    damage(anna, 'patterns /', 'directory patterns ', 'private in %s/2024' % top)
     (top / '2024').rename(top / 'italy')
     for file in top.rglob('.p2pignore'):
         file.unlink()
@@ -79,7 +79,7 @@ def frozen_update(lab: Lab, anna: Client, bob: Client) -> None:
 def damaged_update(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna, {'a': 'a', 'sub/b': 'b', 'sub/.p2pignore': '.p2pignore\nx\n',
                                       'sub/x': 'private'})
-    damage(anna, 'nested patterns ')
+    damage(anna, 'directory patterns ')
     (desk.top / 'sub/.p2pignore').unlink()
     newest = lap.publish(**{'sub/x': 'of the laptop'})
     wait_for(lambda: version(anna, 'docs') == newest, 'the version')
@@ -90,20 +90,24 @@ def damaged_update(lab: Lab, anna: Client, bob: Client) -> None:
     desk.take()
 
 
-def damaged_carried(lab: Lab, anna: Client, bob: Client) -> None:
-    top = make(lab, 'a 2024/b 2024/c.raw', {'': '*.raw'})
+def damaged_held(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a 2024/b 2024/c.raw', {'': '/2024/*.raw'})
     share(anna, top)
-    damage(anna, 'ignoring directory ')
-    italy = (top / '2024').rename(lab.path('italy'))
-    (italy / '.p2pignore').write_text('!/.p2pignore\n!/b\n')
-    check(share(anna, italy) == {'b'}, 'only what a line names leaves an unknown place')
-    check("'!/c.raw'" in entries(anna, 'unpublished', 'moved_private')[0]['message'], 'the advice')
+    (top / '2024').rename(top / 'italy')
+    share(anna, top)
+    damage(anna, 'private in %s/italy' % top)
+    for _ in range(2):
+        check(share(anna, top) == {'a', 'italy/b'}, 'a moved entry stays private')
+    check("'!/italy/c.raw'" in entries(anna, 'unpublished', 'moved_private')[0]['message'],
+          'the advice')
+    (top / '.p2pignore').write_text('/2024/*.raw\n!/italy/c.raw\n')
+    check(share(anna, top) == {'a', 'italy/b', 'italy/c.raw'}, 'it works')
 
 
 def damaged_source(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a b.raw', {'': '*.raw'})
     share(anna, top)
-    damage(anna, 'patterns /', 'patterns-at ', 'published from ')
+    damage(anna, 'patterns /', 'patterns-at ')
     other = Path(fill(lab.path('other'), {'c.raw': 5}))
     check(share(anna, other) == {'c.raw'}, 'an unrelated folder')
     copy = Path(shutil.copytree(top, lab.path('copy'), ignore=lambda *_: ['.p2pignore']))
@@ -135,22 +139,16 @@ def damaged_and_gone(lab: Lab, anna: Client, bob: Client) -> None:
     check(share(anna, two) == {'two'}, 'for good')
 
 
-def damaged_sample(lab: Lab, anna: Client, bob: Client) -> None:
+def lost_nested(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
     share(anna, top)
-    damage(anna, 'folder sample ')
     (top / 'album/.p2pignore').unlink()
     (top / 'album/new.raw').write_text('never scanned')
     copy = Path(shutil.copytree(top, lab.path('copy')))
-    reply = anna.ask('upload_file %s club' % copy)
-    check(not reply['ok'] and contents(anna, 'copy').keys() == {'a'},
-          'the subfolder of a possible copy is frozen')
-    (copy / 'album/.p2pignore').write_text('*.raw\n')
-    check(share(anna, copy) == {'a', 'album/b'}, 'until it has a new file')
-    check(share(anna, top.rename(lab.path('moved'))) == {'a', 'album/b'},
-          'a moved directory keeps its patterns')
-    other = Path(fill(lab.path('other'), {'trip/d.raw': 5}))
-    check(share(anna, other) == {'trip/d.raw'}, 'an unrelated folder')
+    check(share(anna, copy) == {'a', 'album/b'}, 'a copied directory keeps its last patterns')
+    check(share(anna, top.rename(lab.path('moved'))) == {'a', 'album/b'}, 'so does a moved one')
+    other = Path(fill(lab.path('other'), {'album/b': 9, 'album/d.raw': 5}))
+    check(share(anna, other) == {'album/b', 'album/d.raw'}, 'an unrelated one does not')
 
 
 def damaged_link(lab: Lab, anna: Client, bob: Client) -> None:
@@ -171,7 +169,7 @@ def damaged_link(lab: Lab, anna: Client, bob: Client) -> None:
 def damaged_enclosing(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
     share(anna, top)
-    damage(anna, 'nested patterns ')
+    damage(anna, 'directory patterns ')
     (top / 'album/.p2pignore').unlink()
     reply = anna.ask('upload_file %s club' % (top / 'album'))
     check(not reply['ok'] and 'patterns cannot be read' in str(reply), 'a subfolder alone')
@@ -223,6 +221,6 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'top')['final/notes'] == 19, 'a line that names it')
 
 
-run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_carried,
-                      damaged_source, damaged_and_gone, damaged_sample, damaged_link,
+run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_held,
+                      damaged_source, damaged_and_gone, lost_nested, damaged_link,
                       damaged_enclosing, damaged_enclosing_update, lost_advice, replaced))

@@ -14,7 +14,6 @@
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/downloads.h"
 #include "engine/local/rules/findings.h"
-#include "engine/local/rules/former.h"
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
@@ -38,48 +37,6 @@ static bool is_required(const struct rules *r, const char *path)
 }
 
 /* ---- Privacy ------------------------------------------------------------- */
-
-static bool is_moved(struct rules *r, const char *path, bool is_directory,
-                     struct rules_match *m)
-{
-    bool is_known = moved_knows_name(r, path);
-
-    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
-        is_known |= moved_knows_name(o->rules, path);
-    }
-    if (!is_known || state_is_published(r, path) ||
-        patterns_name(r, path, is_directory)) {
-        return false;
-    }
-    return moved_match(r, path, is_directory, m) ||
-           outers_match_moved(r, path, is_directory, m);
-}
-
-/* Whether a hidden entry has come to a published path, because its directory
- * has replaced a published one. */
-static bool replaces_published(struct rules *r, const char *path,
-                               bool is_directory)
-{
-    if (!moved_knows_name(r, path) || !state_is_published(r, path)) {
-        return false;
-    }
-    return moved_knows_place(r, path) &&
-           !patterns_name(r, path, is_directory) &&
-           moved_match(r, path, is_directory, &(struct rules_match){0});
-}
-
-/* Whether a published entry is one that has escaped a pattern by a move. */
-static bool holds_back_changes(struct rules *r, const char *path,
-                               bool is_directory, const struct rules_match *m)
-{
-    if (m->is_moved) {
-        return state_is_published(r, path);
-    }
-    if (!m->is_included && outers_hid_published(r, path, is_directory)) {
-        return true;
-    }
-    return replaces_published(r, path, is_directory);
-}
 
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
@@ -135,13 +92,13 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.length = m.ignored != PRIVACY_NONE ? m.length : strlen(path);
     }
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
-        m.is_moved = is_moved(r, path, is_directory, &m) ||
-                     former_match(r, path, is_directory, &m);
+        m.is_moved = moved_match(r, path, is_directory, &m);
         if (!m.is_moved && !is_directory) {
             match_main_file(r, path, &m);
         }
         m.length = strlen(path);
-        if (holds_back_changes(r, path, is_directory, &m)) {
+        /* At a published path, only its changes can be held back. */
+        if (m.is_moved && state_is_published(r, path)) {
             m.is_moved = false;
             m.ignored = PRIVACY_SPARING;
         }
@@ -234,7 +191,7 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
 
 bool rules_need_previous(const struct rules *r)
 {
-    bool needs = false;
+    bool needs = r->needs_previous;
     size_t cursor = 0;
     char *path = NULL;
 
@@ -313,9 +270,6 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
     if (cause == LEFTOUT_NONE && is_directory) {
         cause = look_into(r, x, &f);
     }
-    r->has_unentered |=
-        S_ISLNK(x->status.st_mode) ||
-        (is_directory && cause != LEFTOUT_NONE && cause != LEFTOUT_LITTER);
     if (f.is_published && f.ignored == PRIVACY_SPARING) {
         for (struct rules_directory *d = directories_parent(r, x->path);
              d != NULL; d = d->parent) {

@@ -5,10 +5,13 @@
 
 #include "engine/local/rules/directories.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/mounts.h"
+#include "engine/local/rules/state.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -28,6 +31,7 @@ struct rules_directory *directories_get(struct rules *r, const char *path,
     if (d == NULL) {
         d = mem_calloc(1, sizeof *d);
         d->path = mem_strndup(path, length);
+        d->absolute = mem_join(r->top, d->path);
         d->prefix = length + 1;
         d->parent = directories_parent(r, d->path);
         (void)map_put_text(r->directories, d->path, d);
@@ -43,13 +47,61 @@ struct rules_directory *directories_parent(struct rules *r, const char *path)
     return directories_get(r, path, slash != NULL ? (size_t)(slash - path) : 0);
 }
 
-uint64_t directories_id(const struct rules *r, struct rules_directory *d)
+bool directories_is_new(const struct rules *r, const struct rules_directory *d)
 {
-    if (!d->has_id) {
-        d->id = mounts_directory_id(r->fd, d->path);
-        d->has_id = true;
+    if (d->parent == NULL) {
+        return r->setup.previous == NULL && !rules_were_stored(r);
     }
-    return d->id;
+    return !state_is_published(r, d->path);
+}
+
+const char *directories_inside(const struct rules *r, const char *absolute)
+{
+    const size_t length = strlen(r->top);
+
+    if (strncmp(absolute, r->top, length) != 0) {
+        return NULL;
+    }
+    if (absolute[length] == '/') {
+        return absolute + length + 1;
+    }
+    return absolute[length] == '\0' ? "" : NULL;
+}
+
+bool directories_is_near(struct rules *r, const char *absolute)
+{
+    bool is_near = directories_inside(r, absolute) != NULL;
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        is_near |= directories_inside(o->rules, absolute) != NULL;
+    }
+    if (is_near || rules_were_stored(r)) {
+        return is_near;
+    }
+    r->needs_previous = true;
+    return r->setup.previous != NULL;
+}
+
+/* The lookup is relative where it can be, because the absolute path may exceed
+ * PATH_MAX. */
+int directories_open_at(const struct rules *r, const char *absolute)
+{
+    const int flags = O_PATH | O_DIRECTORY | O_CLOEXEC;
+    const char *inside = directories_inside(r, absolute);
+
+    if (inside == NULL || *inside == '\0') {
+        return open(absolute, flags);
+    }
+    return openat(r->fd, inside, flags);
+}
+
+bool directories_exists(const struct rules *r, const char *absolute)
+{
+    const int fd = directories_open_at(r, absolute);
+    const bool exists = fd >= 0 || (errno != ENOENT && errno != ENOTDIR);
+
+    fd_close(fd);
+    return exists;
 }
 
 void directories_open(struct rules *r)
@@ -57,6 +109,7 @@ void directories_open(struct rules *r)
     r->directories = map_new();
     r->root = r->last_used = mem_calloc(1, sizeof *r->root);
     r->root->path = mem_strdup("");
+    r->root->absolute = mem_strdup(r->top);
     r->root->has_match = true;
     (void)map_put_text(r->directories, "", r->root);
 }
@@ -70,6 +123,7 @@ static void directory_free(void *directory)
     free(d->old_lines);
     free(d->problem);
     free(d->text);
+    free(d->absolute);
     free(d->path);
     free(d);
 }

@@ -14,7 +14,17 @@ struct rules_directory *directories_get(struct rules *r, const char *path,
                                         size_t length);
 /* The directory that holds `path`. */
 struct rules_directory *directories_parent(struct rules *r, const char *path);
-/* mounts_directory_id() of `d`. */
-uint64_t directories_id(const struct rules *r, struct rules_directory *d);
+/* Whether the previous version lacks `d`, or there is no such version. */
+bool directories_is_new(const struct rules *r, const struct rules_directory *d);
+
+/* Returns an absolute path relative to the folder, or NULL if it is outside. */
+const char *directories_inside(const struct rules *r, const char *absolute);
+/* Whether a path lies in this folder or an enclosing one. A folder that has a
+ * previous version, but no scan at this path, may have come from anywhere. */
+bool directories_is_near(struct rules *r, const char *absolute);
+/* Returns an O_PATH descriptor of the directory, or -1. */
+int directories_open_at(const struct rules *r, const char *absolute);
+/* Returns false only if there is certainly no such directory. */
+bool directories_exists(const struct rules *r, const char *absolute);
 
 #endif /* P2P_ENGINE_RULES_DIRECTORIES_H */

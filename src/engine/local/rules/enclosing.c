@@ -11,7 +11,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/misnamed.h"
 #include "engine/local/rules/noted.h"
@@ -21,10 +20,9 @@
 #include "wire/ignore.h"
 
 static void add_outer(struct profiledb *db, const char *top, const char *inside,
-                      bool is_moved, struct rules_outer **list)
+                      struct rules_outer **list)
 {
-    *list = mem_dup(&(struct rules_outer){*list,
-                                          ruleset_load_outer(db, top, is_moved),
+    *list = mem_dup(&(struct rules_outer){*list, ruleset_load_outer(db, top),
                                           mem_strdup(inside)},
                     sizeof **list);
 }
@@ -51,12 +49,8 @@ void enclosing_add_above(struct profiledb *db, const char *path,
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
         char *top = mem_strndup(path, (size_t)(at - path));
 
-        if (noted_was_shared(db, top)) {
-            add_outer(db, top, at + 1, false, list);
-        } else if (noted_has_moved(db, top)) {
-            add_outer(db, top, at + 1, true, list);
-        } else if (has_patterns(top)) {
-            add_outer(db, top, at + 1, false, list);
+        if (noted_was_shared(db, top) || has_patterns(top)) {
+            add_outer(db, top, at + 1, list);
         }
         free(top);
     }
@@ -100,7 +94,6 @@ void enclosing_open(struct rules *r)
     if (r->setup.remembers) {
         rules_note_folder(r->setup.db, r->top);
         rules_note_folder(r->setup.db, real != NULL ? real : r->top);
-        noted_add_id(r->setup.db, mounts_directory_id(r->fd, ""));
     }
     (void)find_outers(r->setup.db, r->top, real, &r->outers, &r->err);
     for (struct rules_outer **o = &r->outers; *o != NULL;) {

@@ -137,7 +137,7 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
                             "line '%s' to %s and share again."),
                           w->path, w->line, w->file);
     case FINDING_MOVED:
-        if (m->origin == NULL) {
+        if (*m->origin == '\0') {
             return mem_printf(_("%s stays private, since the patterns of its "
                                 "directory's former place cannot be read. To "
                                 "publish it, add the line '!%s' to %s."),
@@ -232,6 +232,7 @@ void rules_note(struct rules *r, const char *path, enum leftout_cause cause)
                                cause == LEFTOUT_UNREADABLE ||
                                cause == LEFTOUT_TOO_BIG;
 
+    r->has_arrivals |= cause == LEFTOUT_ARRIVING;
     r->has_gaps |=
         is_unreadable || cause == LEFTOUT_FROZEN || cause == LEFTOUT_ARRIVING;
     if (is_unreadable && state_is_published(r, path)) {

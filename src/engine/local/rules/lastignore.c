@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* A directory's row is packed (pack.h) as the state, the patterns and the
- * directory's id, then the path, inode, ctime and checksum of each sampled
- * file. */
+/* A directory's row is packed (pack.h) as the state, the patterns and an unused
+ * number, then the path, inode, ctime and checksum of each sampled file. */
 #include "config.h"
 
 #include "engine/local/rules/lastignore.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/disk/crc32c.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -40,7 +37,6 @@
 struct stored_patterns {
     enum lastignore_state state;
     const char *patterns;
-    uint64_t top_id; /* mounts_directory_id(); 0: unknown */
     struct unpack sample;
     int error; /* P2P_EIO or P2P_EVERIFY: the row's content is unknown */
 };
@@ -51,7 +47,7 @@ static struct stored_patterns decode(const uint8_t *value, size_t size)
 
     s.state = (enum lastignore_state)unpack_number(&s.sample);
     s.patterns = unpack_text(&s.sample);
-    s.top_id = unpack_number(&s.sample);
+    (void)unpack_number(&s.sample);
     return s.patterns != NULL ? s : (struct stored_patterns){0};
 }
 
@@ -119,7 +115,7 @@ static void store(struct profiledb *db, const char *top,
     } else {
         pack_number(&value, s.state);
         pack_text(&value, s.patterns);
-        pack_number(&value, s.top_id);
+        pack_number(&value, 0);
         (void)buf_append(&value, s.sample.at, s.sample.left);
         profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
                       buf_length(&value));
@@ -136,7 +132,6 @@ static void store_anew(struct profiledb *db, const char *top,
 {
     uint8_t *value;
     const struct stored_patterns old = load(db, top, &value);
-    const uint64_t top_id = mounts_directory_id(AT_FDCWD, top);
     struct unpack sample;
     struct buf packed;
 
@@ -147,11 +142,10 @@ static void store_anew(struct profiledb *db, const char *top,
         sample = old.sample;
     }
     if (old.state != state || strcmp(old.patterns, patterns) != 0 ||
-        old.top_id != top_id || old.sample.left != sample.left ||
+        old.sample.left != sample.left ||
         (sample.left > 0 &&
          memcmp(old.sample.at, sample.at, sample.left) != 0)) {
-        store(db, top,
-              (struct stored_patterns){state, patterns, top_id, sample, 0});
+        store(db, top, (struct stored_patterns){state, patterns, sample, 0});
     }
     buf_close(&packed);
     free(value);
@@ -396,11 +390,8 @@ bool lastignore_is_reused(struct profiledb *db, const char *top)
 {
     uint8_t *value;
     const struct stored_patterns s = load(db, top, &value);
-    const bool is_same_directory =
-        s.top_id != 0 && s.top_id == mounts_directory_id(AT_FDCWD, top);
-    const bool is_reused = !is_same_directory &&
-                           !fd_exists_in(top, IGNORE_FILE) &&
-                           sample_is_gone(top, s.sample);
+    const bool is_reused =
+        !fd_exists_in(top, IGNORE_FILE) && sample_is_gone(top, s.sample);
 
     free(value);
     return is_reused;
@@ -409,7 +400,6 @@ bool lastignore_is_reused(struct profiledb *db, const char *top)
 struct closest_source {
     struct profiledb *db;
     const char *top;
-    uint64_t top_id;
     char *found;
     int64_t newest_ns;
     char *doubted; /* a directory that can be neither matched nor ruled out */
@@ -424,15 +414,10 @@ static void compare_source(struct closest_source *s, const char *from,
                            struct stored_patterns stored)
 {
     const struct sample_match n = sample_compare(s->top, stored.sample);
-    /* A directory that is reused keeps its id, but not its patterns. */
-    const bool is_moved =
-        !is_released(from) && s->top_id != 0 && s->top_id == stored.top_id;
-    const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
-    if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
-        newest_ns >= s->newest_ns) {
+    if (2 * n.equal > n.all && n.newest_ns >= s->newest_ns) {
         mem_set_string(&s->found, from);
-        s->newest_ns = newest_ns;
+        s->newest_ns = n.newest_ns;
     }
 }
 
@@ -501,8 +486,7 @@ static int refuse_doubted(const char *top, const char *from, struct err *e)
 int rules_inherit_from_source(struct profiledb *db, const char *top,
                               struct err *e)
 {
-    struct closest_source s = {
-        .db = db, .top = top, .top_id = mounts_directory_id(AT_FDCWD, top)};
+    struct closest_source s = {.db = db, .top = top};
     int rv = lacks_patterns(db, top, e);
 
     if (rv != 1) {

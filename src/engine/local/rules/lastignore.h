@@ -35,8 +35,7 @@ int lastignore_fail_read(struct err *e);
  * them get them back through rules_inherit(). */
 void lastignore_release(struct profiledb *db, const char *top);
 
-/* Whether `top` is another directory than the one whose patterns are stored,
- * and has neither a .p2pignore nor any of the sampled files. */
+/* Whether `top` has neither a .p2pignore nor any of its sampled files. */
 bool lastignore_is_reused(struct profiledb *db, const char *top);
 
 #endif /* P2P_ENGINE_LASTIGNORE_H */

@@ -1,401 +1,301 @@
 /* SPDX-License-Identifier: MIT */
-/* lastnested: remembers the last text of a folder's nested .p2pignore files, so
- * that it still applies when a file is missing. A directory is recognized by
- * its id, or else by its path. A folder that is moved or copied takes along
- * what is remembered about it. */
+/* A row is packed (pack.h) as the text, followed by the sample. */
 #include "config.h"
 
 #include "engine/local/rules/lastnested.h"
 
+#include <dirent.h>
 #include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/crc32c.h"
 #include "engine/local/index/metarow.h"
-#include "engine/local/index/profiledb.h"
+#include "engine/local/rules/directories.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/sample.h"
-#include "util/buf.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 
-/* The rest of a key is a directory's id. The value is "PATH//TEXT", where PATH
- * is empty once the directory has left the folder. */
-#define NESTED_PREFIX "nested patterns %s//" /* top */
-/* The rest of a key is a top about which something is remembered. The value is
- * packed: its directory id, and a sample of its files. */
-#define SAMPLE_PREFIX "folder sample "
-/* The value is the top from which the item was last published. */
-#define ORIGINAL_KEY "published from %s/%s" /* group, name */
+/* A key continues with the directory. Once that has left its path, "//" and a
+ * checksum of the text follow. */
+#define KEY_PREFIX "directory patterns "
 
-/* The rows that follow a folder. */
-enum row_kind { ROWS_NESTED, ROWS_HIDDEN };
-
-static char *prefix_of(enum row_kind kind, const char *top)
-{
-    return kind == ROWS_NESTED ? mem_printf(NESTED_PREFIX, top)
-                               : mem_printf(MOVED_PREFIX, top);
-}
-
-/* Without birth times an inode number proves nothing, so the path stands in.
- * free(). */
-static char *id_of(const struct rules *r, const char *path)
-{
-    const uint64_t id = mounts_directory_id(r->fd, path);
-
-    return id != 0 ? mem_printf("%" PRIx64, id) : mem_printf("/%s", path);
-}
-
-/* ---- Moved, copied and reused folders ------------------------------------ */
-
-struct sample_search {
-    const char *top;
-    uint64_t id;
-    char *found;
-    int64_t newest_ns;
-    struct map *doubted; /* set of the other tops whose sample is damaged */
+struct last_patterns {
+    char *key; /* without KEY_PREFIX */
+    char *text;
+    struct buf sample;
 };
 
-static void compare_sample(struct sample_search *s, const char *from,
-                           struct unpack u)
-{
-    const bool is_moved = unpack_number(&u) == s->id && s->id != 0;
-    const struct sample_match n = sample_compare(s->top, u);
-    const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
+/* A list of the rows whose samples have a certain name. */
+struct sample_user {
+    struct sample_user *next;
+    const struct last_patterns *row;
+};
 
-    if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
-        newest_ns >= s->newest_ns) {
-        mem_set_string(&s->found, from);
-        s->newest_ns = newest_ns;
+/* ---- Loading ------------------------------------------------------------- */
+
+static void index_names(struct rules *r, const struct last_patterns *row)
+{
+    struct unpack u = sample_unpack(&row->sample);
+    const char *path;
+
+    while ((path = sample_next_path(&u)) != NULL) {
+        const size_t length = strcspn(path, "/");
+        struct sample_user *first = map_get(r->nested_names, path, length);
+
+        if (first == NULL || first->row != row) {
+            (void)map_put(
+                r->nested_names, path, length,
+                mem_dup(&(struct sample_user){first, row}, sizeof *first));
+        }
     }
 }
 
-static void on_sample(void *arg, const struct profiledb_row *row)
+static void on_row(void *rules, const struct profiledb_row *stored)
 {
-    struct sample_search *s = arg;
-    const char *from = (const char *)row->key + strlen(SAMPLE_PREFIX);
+    struct rules *r = rules;
+    struct last_patterns *row = mem_calloc(1, sizeof *row);
+    struct unpack u = {stored->value, stored->is_damaged ? 0 : stored->size,
+                       false};
+    const char *text = unpack_text(&u);
 
-    if (!row->is_damaged) {
-        compare_sample(s, from, (struct unpack){row->value, row->size, false});
-    } else if (strcmp(from, s->top) != 0) {
-        (void)map_put_text(s->doubted, from, s);
+    row->key = mem_strdup((const char *)stored->key + strlen(KEY_PREFIX));
+    row->text = mem_strdup(text != NULL ? text : ROW_UNKNOWN);
+    buf_init(&row->sample, PACK_MAX);
+    (void)buf_append(&row->sample, u.at, text != NULL ? u.left : 0);
+    (void)map_put_text(r->nested, row->key, row);
+    index_names(r, row);
+}
+
+static const struct map *load_rows(struct rules *r)
+{
+    if (r->nested == NULL) {
+        r->nested = map_new();
+        r->nested_names = map_new();
+        if (r->setup.db != NULL &&
+            profiledb_each(r->setup.db, PROFILEDB_META, KEY_PREFIX,
+                           strlen(KEY_PREFIX), on_row, r) < 0) {
+            (void)lastignore_fail_read(&r->err);
+        }
+    }
+    return r->nested;
+}
+
+static void free_row(void *patterns)
+{
+    struct last_patterns *row = patterns;
+
+    buf_close(&row->sample);
+    free(row->text);
+    free(row->key);
+    free(row);
+}
+
+static void free_users(void *first)
+{
+    for (struct sample_user *u = first, *next; u != NULL; u = next) {
+        next = u->next;
+        free(u);
     }
 }
 
-/* Copy one kind of rows of the folder `from` to `to`, or delete them if `to` is
- * NULL. Returns 0, or P2P_EIO if some may have been missed. */
-static int copy_kind(struct profiledb *db, enum row_kind kind, const char *from,
-                     const char *to)
+void lastnested_close(struct rules *r)
 {
-    struct rules_rows source, target;
-    const int rv = rules_rows_load(&source, db, prefix_of(kind, from));
-    const char *value;
-    size_t cursor = 0;
-    char *key = NULL;
+    map_free(r->nested_names, free_users);
+    map_free(r->nested, free_row);
+}
 
-    (void)rules_rows_load(&target, db, prefix_of(kind, to != NULL ? to : from));
-    while ((value = rules_rows_next(source.values, &cursor, &key)) != NULL) {
-        (void)rules_rows_set(&target, key, to != NULL ? value : NULL);
+/* ---- Recognizing --------------------------------------------------------- */
+
+static struct sample_match compare(const struct rules *r, const char *path,
+                                   const struct last_patterns *row)
+{
+    const int dir = directories_open_at(r, path);
+    const struct sample_match n = sample_compare_at(dir, &row->sample);
+
+    fd_close(dir);
+    return n;
+}
+
+static bool resembles(const struct rules *r, const struct rules_directory *d,
+                      const struct last_patterns *row)
+{
+    const struct sample_match n = compare(r, d->absolute, row);
+
+    return n.equal > 0 && 2 * n.present > n.all;
+}
+
+bool lastnested_resembles(struct rules *r, const char *path,
+                          const struct rules_directory *d)
+{
+    const struct last_patterns *row = map_get_text(load_rows(r), path);
+
+    return row != NULL && resembles(r, d, row);
+}
+
+bool lastnested_is_in_place(struct rules *r, const char *path)
+{
+    const struct last_patterns *row = map_get_text(load_rows(r), path);
+
+    if (row == NULL || buf_length(&row->sample) == 0) {
+        return directories_exists(r, path);
     }
-    rules_rows_close(&target);
-    rules_rows_close(&source);
-    return rv;
+    return compare(r, path, row).present > 0;
 }
 
-/* The same for both kinds. */
-static int copy_rows(struct profiledb *db, const char *from, const char *to)
+static bool has_departed(const struct last_patterns *row)
 {
-    const int rv = copy_kind(db, ROWS_NESTED, from, to);
-
-    return rv < 0 ? rv : copy_kind(db, ROWS_HIDDEN, from, to);
+    return strstr(row->key, "//") != NULL;
 }
 
-/* Returns the row of the folder, or NULL; free(). */
-static uint8_t *load_sample(const struct rules *r, size_t *size)
+/* While the original has its file, leaving it out of a copy is a choice. */
+static bool is_source(const struct rules *r, const struct rules_directory *d,
+                      const struct last_patterns *row)
 {
-    char *key = mem_printf(SAMPLE_PREFIX "%s", r->top);
-    uint8_t *value = NULL;
-
-    (void)profiledb_get(r->setup.db, PROFILEDB_META, key, strlen(key), &value,
-                        size);
-    free(key);
-    return value;
+    return resembles(r, d, row) &&
+           (has_departed(row) || !fd_exists_in(row->key, IGNORE_FILE));
 }
 
-/* If no file is left, the old sample may still identify the files elsewhere. */
-void lastnested_store_sample(const struct rules *r)
+/* Returns the row of the directory that `d` was moved or copied from, or NULL.
+ * The row of a present path wins, because it is the newest. */
+static const struct last_patterns *find_source(const struct rules *r,
+                                               const struct rules_directory *d)
 {
-    char *key = mem_printf(SAMPLE_PREFIX "%s", r->top);
-    size_t size = 0, id_size;
-    uint8_t *old = load_sample(r, &size);
+    DIR *list = map_count(r->nested_names) > 0 ? opendir(d->absolute) : NULL;
+    const struct last_patterns *found = NULL;
+    const struct dirent *entry;
+
+    while (list != NULL && (entry = readdir(list)) != NULL) {
+        const struct sample_user *u =
+            map_get_text(r->nested_names, entry->d_name);
+
+        for (; u != NULL && (found == NULL || has_departed(found));
+             u = u->next) {
+            found = is_source(r, d, u->row) ? u->row : found;
+        }
+    }
+    if (list != NULL) {
+        closedir(list);
+    }
+    return found;
+}
+
+const char *lastnested_recall(struct rules *r, const struct rules_directory *d)
+{
+    const struct last_patterns *row = map_get_text(load_rows(r), d->absolute);
+    const bool is_new = directories_is_new(r, d);
+
+    /* Patterns do not pass to unrelated files at the same path. */
+    if (row != NULL && is_new && !lastnested_is_in_place(r, d->absolute)) {
+        r->needs_previous = true;
+        row = NULL;
+    }
+    if (row == NULL && (is_new || !rules_were_stored(r))) {
+        row = find_source(r, d);
+        r->needs_previous |= row != NULL;
+    }
+    return row != NULL ? row->text : NULL;
+}
+
+/* ---- Storing ------------------------------------------------------------- */
+
+/* Takes `key`. */
+static void store(struct profiledb *db, char *key, const char *text,
+                  const struct buf *sample)
+{
     struct buf value;
 
     buf_init(&value, PACK_MAX);
-    pack_number(&value, mounts_directory_id(r->fd, ""));
-    id_size = buf_length(&value);
-    sample_take(r->top, &value);
-    if (old == NULL || (buf_length(&value) > id_size &&
-                        (size != buf_length(&value) ||
-                         memcmp(old, buf_head(&value), size) != 0))) {
-        profiledb_put(r->setup.db, PROFILEDB_META, key, strlen(key),
-                      buf_head(&value), buf_length(&value));
-    }
+    pack_text(&value, text);
+    (void)buf_append(&value, buf_head(sample), buf_length(sample));
+    profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
+                  buf_length(&value));
     buf_close(&value);
-    free(old);
     free(key);
 }
 
-static void add_row(const struct rules_rows *rows, const char *id,
-                    const char *value)
+void lastnested_store_text(struct profiledb *db, const char *path,
+                           const char *text)
 {
-    if (map_get_text(rows->values, id) == NULL) {
-        (void)rules_rows_set(rows, id, value);
-    }
+    const int dir = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    struct buf sample;
+
+    buf_init(&sample, PACK_MAX);
+    sample_take_others(dir, NULL, &sample);
+    store(db, mem_printf(KEY_PREFIX "%s", path), text, &sample);
+    buf_close(&sample);
+    fd_close(dir);
 }
 
-/* Take over a nested row of a folder that may be unrelated. Its text applies
- * only to the very same directory. In a new folder, another one at its path may
- * be a copy, so its last text counts as unknown. */
-static void add_doubted_row(const struct rules *r,
-                            const struct rules_rows *rows, const char *id,
-                            const char *value)
+/* Keep the row of a directory that has left its path, since it may come back
+ * without its file. */
+static void store_departed(const struct rules *r,
+                           const struct last_patterns *row)
 {
-    const char *rest = strstr(value, "//");
-    char *path = mem_strndup(value, rest != NULL ? (size_t)(rest - value) : 0);
+    const unsigned sum = crc32c(0, row->text, strlen(row->text));
 
-    if (*path != '\0' && !rules_were_stored(r) &&
-        faccessat(r->fd, path, F_OK, 0) == 0) {
-        char *namesake = id_of(r, path);
-
-        add_row(rows, namesake, ROW_UNKNOWN);
-        free(namesake);
+    if (buf_length(&row->sample) > 0) {
+        store(r->setup.db, mem_printf(KEY_PREFIX "%s//%08x", row->key, sum),
+              row->text, &row->sample);
     }
-    if (*id != '/') {
-        add_row(rows, id, rest != NULL ? rest : value);
-    }
-    free(path);
+    metarow_set(r->setup.db, mem_printf(KEY_PREFIX "%s", row->key), NULL);
 }
 
-/* The sample of `from` is damaged, so this folder may or may not stem from it.
- * It gets only what withdraws nothing from a stranger. Returns 0 or P2P_EIO. */
-static int inherit_in_doubt(const struct rules *r, const char *from)
+static void store_directory(struct rules *r, const struct rules_directory *d,
+                            bool is_search)
 {
-    struct profiledb *db = r->setup.db;
-    struct rules_rows source, target;
-    int rv = rules_rows_load(&source, db, prefix_of(ROWS_NESTED, from));
-    const char *value;
-    size_t cursor = 0;
-    char *id = NULL;
+    const struct last_patterns *old = map_get_text(r->nested, d->absolute);
+    const int dir = directories_open_at(r, d->absolute);
+    const bool is_sampled = old != NULL && buf_length(&old->sample) > 0;
 
-    if (rules_rows_load(&target, db, prefix_of(ROWS_NESTED, r->top)) < 0) {
-        rv = P2P_EIO;
-    }
-    while (rv == 0 &&
-           (value = rules_rows_next(source.values, &cursor, &id)) != NULL) {
-        add_doubted_row(r, &target, id, value);
-    }
-    rules_rows_close(&target);
-    rules_rows_close(&source);
-    return rv < 0 ? rv : copy_kind(db, ROWS_HIDDEN, from, r->top);
-}
-
-/* Returns 0 or P2P_EIO. Until the sample is stored, each scan tries again. */
-static int inherit(const struct rules *r)
-{
-    uint8_t *own = load_sample(r, &(size_t){0});
-    struct sample_search s = {.top = r->top, .doubted = map_new()};
-    size_t cursor = 0;
-    char *from = NULL;
-    int rv = 0;
-
-    if (own == NULL) {
-        s.id = mounts_directory_id(r->fd, "");
-        rv = profiledb_each(r->setup.db, PROFILEDB_META, SAMPLE_PREFIX,
-                            strlen(SAMPLE_PREFIX), on_sample, &s);
-    }
-    if (rv == 0 && s.found != NULL) {
-        rv = copy_rows(r->setup.db, s.found, r->top);
-    }
-    while (rv == 0 && rules_rows_next(s.doubted, &cursor, &from) != NULL) {
-        rv = inherit_in_doubt(r, from);
-    }
-    if (rv == 0 && (s.found != NULL || map_count(s.doubted) > 0)) {
-        lastnested_store_sample(r);
-    }
-    map_free(s.doubted, NULL);
-    free(from);
-    free(s.found);
-    free(own);
-    return rv;
-}
-
-void rules_note_original(struct profiledb *db, const char *group,
-                         const char *name, const char *top)
-{
-    char *last = metarow_get(db, mem_printf(ORIGINAL_KEY, group, name));
-
-    if (!text_equal(last, top)) {
-        metarow_set(db, mem_printf(ORIGINAL_KEY, group, name), top);
-    }
-    free(last);
-}
-
-/* A folder whose former path is unknown may be any that is gone, so it gets the
- * hidden entries of them all. Unlike their patterns, those withdraw nothing.
- * Returns 0 or P2P_EIO. */
-static int follow_any_move(struct profiledb *db, const char *top)
-{
-    struct rules_rows samples;
-    int rv = rules_rows_load(&samples, db, mem_strdup(SAMPLE_PREFIX));
-    size_t cursor = 0;
-    char *from = NULL;
-
-    while (rv == 0 && rules_rows_next(samples.values, &cursor, &from) != NULL) {
-        if (access(from, F_OK) < 0) {
-            rv = copy_kind(db, ROWS_HIDDEN, from, top);
+    /* Until a search has used the old sample, it is the only evidence. */
+    if (is_sampled && (!is_search || sample_is_current(dir, &old->sample))) {
+        if (!text_equal(old->text, d->text)) {
+            store(r->setup.db, mem_printf(KEY_PREFIX "%s", d->absolute),
+                  d->text, &old->sample);
         }
+    } else if (dir >= 0) {
+        lastnested_store_text(r->setup.db, d->absolute, d->text);
     }
-    free(from);
-    rules_rows_close(&samples);
-    return rv;
+    fd_close(dir);
 }
 
-/* A sample misses a move if directories were renamed too, on a disk without
- * ids. */
-int rules_follow_move(struct profiledb *db, const char *group, const char *name,
-                      const char *top, struct err *e)
+/* The row of the folder's top is only an owner's sample for moved_pattern.c, or
+ * belongs to an enclosing folder. */
+static bool has_left(struct rules *r, const struct last_patterns *row)
 {
-    char *key = mem_printf(ORIGINAL_KEY, group, name);
-    uint8_t *value = NULL;
-    int rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
-    const char *last = (const char *)value;
-    const bool has_moved = rv != P2P_ENOENT && !text_equal(last, top);
+    const char *inside = directories_inside(r, row->key);
 
-    if (rv == P2P_EVERIFY) {
-        rv = follow_any_move(db, top);
-    } else if (rv == 0 && has_moved) {
-        rv = copy_rows(db, last, top);
+    if (inside == NULL || *inside == '\0' || has_departed(row)) {
+        return false;
     }
-    free(value);
-    free(key);
-    return rv == P2P_EIO ? lastignore_fail_read(e) : has_moved;
+    if (map_get_text(r->directories, inside) == NULL) { /* not visited */
+        return !directories_exists(r, row->key);
+    }
+    return !lastnested_is_in_place(r, row->key);
 }
 
-bool rules_forget_if_reused(struct rules *r)
+void lastnested_store(struct rules *r, bool is_search)
 {
-    size_t size = 0;
-    uint8_t *value = load_sample(r, &size);
-    struct unpack u = {value, size, false};
-    const uint64_t id = unpack_number(&u);
-    const struct sample_match n = sample_compare(r->top, u);
-    /* Renaming a directory inside may have moved all sampled files. */
-    const bool is_reused = n.all > 0 && n.same + n.copied == 0 &&
-                           id != mounts_directory_id(r->fd, "");
-
-    if (is_reused) {
-        (void)copy_rows(r->setup.db, r->top, NULL);
-    }
-    free(value);
-    return is_reused;
-}
-
-/* ---- Directories --------------------------------------------------------- */
-
-int lastnested_open(struct rules *r)
-{
-    char *value;
-    size_t cursor = 0;
-    int rv = 0;
-
-    if (r->setup.db != NULL && r->setup.remembers) {
-        rv = inherit(r);
-    }
-    if (rules_rows_load(&r->nested, r->setup.db,
-                        prefix_of(ROWS_NESTED, r->top)) < 0) {
-        rv = P2P_EIO;
-    }
-    r->nested_paths = map_new();
-    while ((value = map_next(r->nested.values, &cursor, NULL, NULL)) != NULL) {
-        char *end = strstr(value, "//");
-
-        if (end != NULL && end > value) {
-            (void)map_put(r->nested_paths, value, (size_t)(end - value),
-                          end + 2);
-        }
-    }
-    return rv;
-}
-
-const char *lastnested_recall(const struct rules *r,
-                              const struct rules_directory *d)
-{
-    const char *value, *end;
-    char *id;
-
-    if (map_count(r->nested.values) == 0) {
-        return NULL;
-    }
-    id = id_of(r, d->path);
-    value = map_get_text(r->nested.values, id);
-    end = value != NULL ? strstr(value, "//") : NULL;
-    free(id);
-    if (text_equal(value, ROW_UNKNOWN)) {
-        return value;
-    }
-    return end != NULL ? end + 2 : map_get_text(r->nested_paths, d->path);
-}
-
-/* A row that no directory has claimed loses its path if that is gone, or has
- * other patterns now. It stays under its id, since the directory may come
- * back. */
-static void detach(struct rules *r, const char *id, const char *value,
-                   bool is_whole)
-{
-    const char *rest = strstr(value, "//");
-    char *path = mem_strndup(value, rest != NULL ? (size_t)(rest - value) : 0);
-    const struct rules_directory *d = map_get_text(r->directories, path);
-    const bool is_replaced = d != NULL && d->text != NULL;
-
-    if (*path != '\0' &&
-        (is_replaced ||
-         (is_whole && !r->has_gaps && faccessat(r->fd, path, F_OK, 0) < 0))) {
-        (void)rules_rows_set(&r->nested, id, *id != '/' ? rest : NULL);
-    }
-    free(path);
-}
-
-bool lastnested_store(struct rules *r, bool is_whole)
-{
-    struct map *claimed = map_new();
+    const struct map *rows = load_rows(r);
+    const struct last_patterns *row;
     const struct rules_directory *d;
-    const char *value;
     size_t cursor = 0;
-    char *id = NULL;
-    bool has_any;
 
-    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
-        if (d->parent != NULL && d->text != NULL) {
-            char *own = id_of(r, d->path),
-                 *row = mem_printf("%s//%s", d->path, d->text);
-
-            (void)rules_rows_set(&r->nested, own, row);
-            (void)map_put_text(claimed, own, r);
-            free(row);
-            free(own);
+    while (is_search && (row = map_next(rows, &cursor, NULL, NULL)) != NULL) {
+        if (has_left(r, row)) {
+            store_departed(r, row);
         }
     }
     for (cursor = 0;
-         (value = rules_rows_next(r->nested.values, &cursor, &id)) != NULL;) {
-        if (map_get_text(claimed, id) == NULL) {
-            detach(r, id, value, is_whole);
+         (d = map_next(r->directories, &cursor, NULL, NULL)) != NULL;) {
+        if (d->text != NULL) {
+            store_directory(r, d, is_search);
         }
     }
-    has_any = map_count(claimed) > 0;
-    map_free(claimed, NULL);
-    return has_any;
 }

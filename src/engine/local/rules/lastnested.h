@@ -1,21 +1,29 @@
 /* SPDX-License-Identifier: MIT */
-/* lastnested: remembers the last text of a folder's nested .p2pignore files, so
- * that it still applies when a file is missing. */
+/* lastnested: remembers the last text of each directory's .p2pignore, so that a
+ * nested one still applies when the file is missing. A sample of the
+ * directory's files identifies it after a move. Paths are absolute. */
 #ifndef P2P_ENGINE_RULES_LASTNESTED_H
 #define P2P_ENGINE_RULES_LASTNESTED_H
 
 #include "engine/local/rules/rules_internal.h"
 
-/* Load what is remembered about the folder, or about the one of which it is a
- * copy. Returns 0 or P2P_EIO. */
-int lastnested_open(struct rules *r);
-/* Returns whether the walk has met nested patterns. */
-bool lastnested_store(struct rules *r, bool is_whole);
-/* Store what recognizes the folder after a move or in a copy. */
-void lastnested_store_sample(const struct rules *r);
-/* The text for a directory that has no usable file: NULL if there is none,
+void lastnested_close(struct rules *r);
+
+/* The text for a subdirectory that has no usable file: NULL if there is none,
  * or ROW_UNKNOWN. */
-const char *lastnested_recall(const struct rules *r,
-                              const struct rules_directory *d);
+const char *lastnested_recall(struct rules *r, const struct rules_directory *d);
+
+/* Whether `d` has most of the files that the directory at `path` had. */
+bool lastnested_resembles(struct rules *r, const char *path,
+                          const struct rules_directory *d);
+/* Whether the directory at `path` is still the one that had patterns there. */
+bool lastnested_is_in_place(struct rules *r, const char *path);
+
+/* Store the patterns that a walk has met. `is_search` is as in moved_store().
+ */
+void lastnested_store(struct rules *r, bool is_search);
+/* Store `text` for a directory, with a sample of its present files. */
+void lastnested_store_text(struct profiledb *db, const char *path,
+                           const char *text);
 
 #endif /* P2P_ENGINE_RULES_LASTNESTED_H */

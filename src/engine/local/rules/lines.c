@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#include "engine/local/rules/carried.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/moved.h"
 #include "engine/local/rules/oldlines.h"
@@ -49,7 +48,6 @@ struct rules_match lines_match(struct rules *r, const char *path,
 
         if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
             moved_remember(r, d, path, is_directory, &hit);
-            carried_remember(r, d, path);
         }
         m.is_listed |=
             privacy != PRIVACY_NONE && !d->is_remembered && !hit.is_uncertain;

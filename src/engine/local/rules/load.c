@@ -5,11 +5,10 @@
 
 #include "engine/local/rules/rules_internal.h"
 
-#include "engine/local/rules/carried.h"
 #include "engine/local/rules/enclosing.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
-#include "engine/local/rules/moved.h"
+#include "engine/local/rules/moved_store.h"
 #include "engine/local/rules/ruleset.h"
 #include "engine/local/rules/secrets.h"
 #include "engine/local/store/unpublished.h"
@@ -40,19 +39,16 @@ int rules_enter(struct rules *r, int fd, const char *path, struct err *e)
 
 void rules_store_patterns(struct rules *r, bool is_whole)
 {
-    bool has_any;
+    /* A watch's own scan sees only directories, and does not remember. */
+    const bool sees_files = is_whole || r->setup.remembers;
+    /* A directory that is still arriving may be one that has moved. */
+    const bool is_search = sees_files && !r->has_arrivals;
 
     if (r->setup.db == NULL || r->fd < 0) {
         return;
     }
-    has_any = lastnested_store(r, is_whole);
-    has_any |= moved_store(r, is_whole);
-    carried_store(r);
-    if (has_any && is_whole) {
-        lastnested_store_sample(r);
+    if (sees_files) {
+        moved_store(r, is_search);
     }
-    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
-        (void)moved_store(o->rules, false);
-        carried_store(o->rules);
-    }
+    lastnested_store(r, is_search);
 }

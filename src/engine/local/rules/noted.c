@@ -4,12 +4,9 @@
 
 #include "engine/local/rules/noted.h"
 
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/lastignore.h"
@@ -19,8 +16,6 @@
 /* A row with an empty value. It outlasts the share, so that ending a share
  * publishes nothing in a folder inside it. */
 #define FOLDER_KEY "shared folder %s" /* top */
-/* The same by mounts_directory_id(), for a folder that has been moved. */
-#define FOLDER_ID_KEY "shared folder %" PRIx64
 /* The value is the symbolic link through which this folder was shared. */
 #define LINK_KEY "shared through link %s" /* top */
 
@@ -55,18 +50,6 @@ bool noted_was_shared(struct profiledb *db, const char *top)
 void rules_note_link(struct profiledb *db, const char *link, const char *top)
 {
     metarow_set(db, mem_printf(LINK_KEY, top), link);
-}
-
-bool noted_has_moved(struct profiledb *db, const char *top)
-{
-    const uint64_t id = mounts_directory_id(AT_FDCWD, top);
-
-    return id != 0 && may_be_noted(db, mem_printf(FOLDER_ID_KEY, id));
-}
-
-void noted_add_id(struct profiledb *db, uint64_t id)
-{
-    note(db, mem_printf(FOLDER_ID_KEY, id));
 }
 
 int noted_link(struct profiledb *db, const char *top, char **link,

@@ -7,10 +7,6 @@
 
 /* Whether this profile has ever shared or served a folder at `top`. */
 bool noted_was_shared(struct profiledb *db, const char *top);
-/* Whether `top` is a folder that was shared from another path. */
-bool noted_has_moved(struct profiledb *db, const char *top);
-/* Record a shared folder by its mounts_directory_id(). */
-void noted_add_id(struct profiledb *db, uint64_t id);
 /* Get the link through which `top` was shared, or NULL; free(). Returns 0, also
  * if there is none, or P2P_EIO. */
 int noted_link(struct profiledb *db, const char *top, char **link,

@@ -10,9 +10,7 @@
 
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/lines.h"
-#include "engine/local/rules/moved.h"
 #include "engine/local/rules/patterns.h"
-#include "engine/local/rules/state.h"
 #include "util/mem.h"
 
 struct rules_match outers_match(const struct rules *r, const char *path,
@@ -37,46 +35,4 @@ struct rules_match outers_match(const struct rules *r, const char *path,
         free(outer_path);
     }
     return all;
-}
-
-bool outers_match_moved(const struct rules *r, const char *path,
-                        bool is_directory, struct rules_match *m)
-{
-    bool is_moved = false;
-
-    for (const struct rules_outer *o = r->outers; o != NULL && !is_moved;
-         o = o->next) {
-        char *outer_path = mem_join(o->inside, path);
-
-        is_moved = moved_match(o->rules, outer_path, is_directory, m);
-        free(outer_path);
-    }
-    return is_moved;
-}
-
-/* Without directory ids, only the name tells after this folder has moved. */
-static bool may_have_moved(struct rules *r)
-{
-    return directories_id(r, r->root) == 0 && !rules_were_stored(r);
-}
-
-bool outers_hid_published(struct rules *r, const char *path, bool is_directory)
-{
-    bool is_hidden = false;
-
-    for (const struct rules_outer *o = r->outers; o != NULL && !is_hidden;
-         o = o->next) {
-        char *outer_path;
-
-        if (!moved_knows_name(o->rules, path) || !state_is_published(r, path)) {
-            continue;
-        }
-        outer_path = mem_join(o->inside, path);
-        is_hidden =
-            (moved_knows_place(o->rules, outer_path) || may_have_moved(r)) &&
-            moved_match(o->rules, outer_path, is_directory,
-                        &(struct rules_match){0});
-        free(outer_path);
-    }
-    return is_hidden;
 }

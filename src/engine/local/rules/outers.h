@@ -9,10 +9,5 @@
 /* What the enclosing folders say about this very entry. */
 struct rules_match outers_match(const struct rules *r, const char *path,
                                 bool is_directory);
-/* moved_match() in the enclosing folders. */
-bool outers_match_moved(const struct rules *r, const char *path,
-                        bool is_directory, struct rules_match *m);
-/* The same for a published entry, which a mere namesake must not hold back. */
-bool outers_hid_published(struct rules *r, const char *path, bool is_directory);
 
 #endif /* P2P_ENGINE_RULES_OUTERS_H */

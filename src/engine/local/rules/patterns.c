@@ -142,7 +142,7 @@ static bool may_exist(const struct rules *r, const char *inside)
             errno != EACCES);
 }
 
-static void recall_nested(const struct rules *r, struct rules_directory *d)
+static void recall_nested(struct rules *r, struct rules_directory *d)
 {
     const char *last = lastnested_recall(r, d);
 

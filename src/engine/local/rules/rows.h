@@ -9,10 +9,6 @@
  * value has this control character. */
 #define ROW_UNKNOWN "\1"
 
-/* The rows of moved.c, which lastnested.c copies. The rest of a key is the
- * entry's path. */
-#define MOVED_PREFIX "ignored entry %s//" /* top */
-
 /* Load the rows; takes `prefix`. Returns 0 or P2P_EIO. */
 int rules_rows_load(struct rules_rows *rows, struct profiledb *db,
                     char *prefix);

@@ -8,6 +8,7 @@
 
 #include "engine/local/index/kept.h"
 #include "engine/local/rules/rules.h"
+#include "util/buf.h"
 #include "util/err.h"
 
 enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
@@ -23,8 +24,8 @@ struct rules_match {
      * path that it matched. */
     const struct rules_directory *by;
     size_t length;
-    /* With `is_moved`: where it was hidden, and by which line if that is known.
-     */
+    /* With `is_moved`: where it was hidden ("" if unknown), and by which line
+     * if that is known. */
     const char *origin, *line;
     /* Not inherited: a '!' line matches; and only one with a wildcard does. */
     bool is_included, is_traversed;
@@ -32,13 +33,10 @@ struct rules_match {
 
 struct rules_directory {
     struct rules_directory *parent; /* NULL for the top */
-    char *path;
+    char *path, *absolute;
     size_t prefix; /* length of `path` with a slash; 0 for the top */
     bool has_match;
     struct rules_match match; /* of the directory itself */
-    bool has_id;
-    uint64_t id;     /* see directories_id() */
-    bool has_places; /* former.c has looked for its former places */
 
     /* Its .p2pignore, set by patterns_load(). */
     bool is_loaded;
@@ -69,12 +67,6 @@ struct downloads {
     char *real_top;
 };
 
-struct rules_carried {
-    struct map *rows;    /* key -> value, to be stored */
-    struct map *places;  /* directory -> where it used to be */
-    struct map *origins; /* set of the paths that matches point to */
-};
-
 struct rules_outer {
     struct rules_outer *next;
     struct rules *rules;
@@ -101,25 +93,26 @@ struct rules {
     struct map *directories; /* path -> struct rules_directory */
     struct rules_directory *root, *last_used;
     size_t nested_bytes;
-    struct rules_rows nested; /* lastnested.c */
-    struct map *nested_paths; /* directory -> a value of `nested` */
-    struct rules_rows keys;   /* key_files.c */
+    struct rules_rows keys; /* key_files.c */
     bool has_checked_keys;
-    struct rules_rows old;     /* oldlines.c */
-    struct rules_rows hidden;  /* moved.c */
-    struct map *hidden_names;  /* name -> the stored entries that have it */
-    struct map *hidden_places; /* set of "DIRECTORY_ID/NAME" of those */
-    struct map *hidden_now; /* path -> the value that this walk gives its row */
-    struct map *findings;   /* "WORD PATH" -> message */
+    struct map *nested, *nested_names; /* lastnested.c; loaded on demand */
+    struct rules_rows old;             /* oldlines.c */
+    struct private_records *records;   /* see moved_records() */
+    struct map *records_now;  /* directory -> what this walk has hidden in it */
+    struct map *other_owners; /* directory outside the folder -> its rules */
+    /* For public_namesakes.c. The first two are loaded on demand. */
+    struct private_records *namesakes;
+    struct map *published_roots;
+    struct buf public_paths;
+    struct record_comparison *last_comparison; /* moved_evidence.c */
+    bool needs_previous;  /* a provisional walk has relied on having none */
+    struct map *findings; /* "WORD PATH" -> message */
     unsigned finding_counts[FINDING_KINDS];
     struct map *doubts; /* set of the paths left out by a provisional walk */
     bool has_gaps;      /* the walk could not look at everything */
-    /* It met a link or left out a directory, where an entry may have gone. */
-    bool has_unentered;
+    bool has_arrivals;  /* it skipped an entry that is still being written */
     struct rules_outer *outers;
     struct unpublished *unpublished; /* or NULL */
-    struct rules_carried carried;
-    struct map *former_folders; /* top -> its rules; see former.c */
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;

@@ -8,15 +8,15 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
-#include "engine/local/rules/carried.h"
+#include "engine/local/index/pack.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/downloads.h"
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
-#include "engine/local/rules/moved.h"
 #include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
+#include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/store/unpublished.h"
 #include "util/fd.h"
@@ -28,7 +28,6 @@
 struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
 {
     struct rules *r = mem_calloc(1, sizeof *r);
-    int rv;
 
     r->setup = *setup;
     r->top = mem_strdup(top);
@@ -39,17 +38,15 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     }
     r->findings = map_new();
     r->doubts = map_new();
-    r->former_folders = map_new();
+    r->records_now = map_new();
+    r->other_owners = map_new();
+    buf_init(&r->public_paths, PACK_MAX);
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
                                  .top = r->top};
     directories_open(r);
     patterns_open(r);
-    carried_open(r);
     key_files_open(r);
-    rv = oldlines_open(r);
-    rv = lastnested_open(r) < 0 ? P2P_EIO : rv;
-    rv = moved_open(r) < 0 ? P2P_EIO : rv;
-    if (rv < 0) {
+    if (oldlines_open(r) < 0) {
         (void)lastignore_fail_read(&r->err);
     }
     downloads_open(&r->downloads, setup->db, top, setup->downloads,
@@ -57,25 +54,14 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     return r;
 }
 
-/* `remembers` is set for a folder that has moved, which gets its last patterns.
- */
-struct rules *ruleset_load_outer(struct profiledb *db, const char *top,
-                                 bool remembers)
+struct rules *ruleset_load_outer(struct profiledb *db, const char *top)
 {
-    struct err e = {0};
-    const bool is_unknown = remembers && !fd_exists_in(top, IGNORE_FILE) &&
-                            rules_inherit_from_source(db, top, &e) < 0;
     const struct rules_setup setup = {.db = db,
-                                      .remembers = remembers,
                                       .forgets_patterns =
                                           lastignore_is_reused(db, top),
                                       .keeps_kept = true};
-    struct rules *r = ruleset_load(top, &setup);
 
-    if (is_unknown) {
-        r->err = e;
-    }
-    return r;
+    return ruleset_load(top, &setup);
 }
 
 struct rules_outer *ruleset_drop_outer(struct rules_outer *o)
@@ -88,9 +74,20 @@ struct rules_outer *ruleset_drop_outer(struct rules_outer *o)
     return next;
 }
 
-static void free_folder(void *rules)
+static void free_owner(void *rules)
 {
     rules_free(rules);
+}
+
+static void free_records(struct rules *r)
+{
+    free(r->last_comparison);
+    buf_close(&r->public_paths);
+    map_free(r->published_roots, NULL);
+    private_records_free(r->namesakes);
+    map_free(r->other_owners, free_owner);
+    map_free(r->records_now, private_record_free);
+    private_records_free(r->records);
 }
 
 void rules_free(struct rules *r)
@@ -104,13 +101,10 @@ void rules_free(struct rules *r)
     unpublished_free(r->unpublished);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
-    map_free(r->former_folders, free_folder);
-    carried_close(r);
-    moved_close(r);
+    free_records(r);
     rules_rows_close(&r->keys);
     rules_rows_close(&r->old);
-    rules_rows_close(&r->nested);
-    map_free(r->nested_paths, NULL);
+    lastnested_close(r);
     directories_close(r);
     map_free(r->doubts, NULL);
     map_free(r->findings, free);

@@ -8,8 +8,7 @@
 /* rules_load() without the enclosing folders. */
 struct rules *ruleset_load(const char *top, const struct rules_setup *setup);
 /* The same for another folder that has a say. */
-struct rules *ruleset_load_outer(struct profiledb *db, const char *top,
-                                 bool remembers);
+struct rules *ruleset_load_outer(struct profiledb *db, const char *top);
 
 /* Frees the first of the list, and returns the rest. */
 struct rules_outer *ruleset_drop_outer(struct rules_outer *o);

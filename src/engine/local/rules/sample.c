@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
@@ -14,11 +15,15 @@
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
+#include "util/buf.h"
 #include "util/fd.h"
+#include "util/map.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
     SAMPLE_FILES = 16,
+    PART_FILES = 8,
     SUBDIRECTORY_FILES = 4, /* at most, from one subdirectory of the top */
     SAMPLE_DIRECTORIES = 64,
     HEAD_BYTES = 4096,
@@ -28,6 +33,9 @@ struct sampler {
     struct treewalk walk;
     struct buf *packed;
     unsigned files, limit, directories;
+    const char *entry;         /* is sampled whatever its name is; or NULL */
+    const struct map *skipped; /* or NULL */
+    bool needs_content;
 };
 
 /* Returns a checksum of a file's size and first bytes, or 0 if it cannot be
@@ -58,7 +66,14 @@ static void pack_file(struct buf *out, const char *path,
  * "rm *", and so prove nothing. */
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
-    (void)arg;
+    const struct sampler *s = arg;
+
+    if (text_equal(x->path, s->entry)) {
+        return LEFTOUT_NONE;
+    }
+    if (s->skipped != NULL && map_get_text(s->skipped, x->path) != NULL) {
+        return LEFTOUT_IGNORED;
+    }
     return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY
                                            : rules_ask_plain(x);
 }
@@ -68,7 +83,8 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     struct sampler *s = arg;
     struct storage_stamp stamp;
 
-    if (S_ISREG(x->status.st_mode)) {
+    if (S_ISREG(x->status.st_mode) &&
+        (x->status.st_size > 0 || !s->needs_content)) {
         storage_make_stamp(&x->status, &stamp);
         pack_file(s->packed, x->path, &stamp, checksum(x->parent->fd, x->name));
         s->files++;
@@ -91,35 +107,50 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
 }
 
-void sample_take(const char *top, struct buf *out)
+/* `paths` is as in struct treewalk. */
+static void take(struct sampler s, int dir, const char *path,
+                 const struct map *paths)
 {
     static const atomic_bool never;
-    struct sampler s = {.walk = {.cancel = &never,
-                                 .judge = judge,
-                                 .on_file = on_file,
-                                 .on_directory = on_directory,
-                                 .arg = &s},
-                        .packed = out,
-                        .limit = SAMPLE_FILES};
+    const int fd = openat(dir, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    (void)treewalk_run(&s.walk, open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    s.walk = (struct treewalk){.cancel = &never,
+                               .paths = paths,
+                               .judge = judge,
+                               .on_file = on_file,
+                               .on_directory = on_directory,
+                               .arg = &s};
+    if (fd >= 0) {
+        (void)treewalk_run(&s.walk, fd);
+    }
 }
 
-/* Whether `path` is still the sampled file. Inode numbers are reused, so the
- * file must also have existed at `ctime_ns`. */
-static bool is_same_inode(int dir, const char *path, uint64_t inode,
-                          int64_t ctime_ns)
+void sample_take(const char *top, struct buf *out)
 {
-    struct storage_stamp now;
-    struct stat status;
-    int64_t birth_ns;
+    take((struct sampler){.packed = out, .limit = SAMPLE_FILES}, AT_FDCWD, top,
+         NULL);
+}
 
-    if (beneath_stat(dir, path, &status) < 0 || status.st_ino != inode) {
-        return false;
-    }
-    storage_make_stamp(&status, &now);
-    birth_ns = mounts_birth_ns(dir, path);
-    return birth_ns != 0 ? birth_ns <= ctime_ns : now.ctime_ns == ctime_ns;
+void sample_take_entry(int dir, const char *name, struct buf *out)
+{
+    struct map *paths = map_new();
+
+    (void)map_put_text(paths, name, paths);
+    take((struct sampler){.packed = out,
+                          .limit = PART_FILES,
+                          .entry = name,
+                          .needs_content = true},
+         dir, ".", paths);
+    map_free(paths, NULL);
+}
+
+void sample_take_others(int dir, const struct map *skipped, struct buf *out)
+{
+    take((struct sampler){.packed = out,
+                          .limit = PART_FILES,
+                          .skipped = skipped,
+                          .needs_content = true},
+         dir, ".", NULL);
 }
 
 struct sampled_file {
@@ -137,23 +168,106 @@ static bool unpack_file(struct unpack *sample, struct sampled_file *f)
     return f->path != NULL;
 }
 
+void sample_copy(struct buf *to, const struct buf *from)
+{
+    buf_clear(to);
+    (void)buf_append(to, buf_head(from), buf_length(from));
+}
+
+struct unpack sample_unpack(const struct buf *sample)
+{
+    return (struct unpack){buf_head(sample), buf_length(sample), false};
+}
+
+const char *sample_next_path(struct unpack *sample)
+{
+    struct sampled_file f;
+
+    return unpack_file(sample, &f) ? f.path : NULL;
+}
+
+static bool has_size(const struct stat *status, const struct sampled_file *f)
+{
+    return (uint32_t)status->st_size + 1 == f->sum >> 32;
+}
+
+static bool is_untouched(const struct stat *status,
+                         const struct sampled_file *f)
+{
+    struct storage_stamp now;
+
+    storage_make_stamp(status, &now);
+    return now.inode == f->inode && now.ctime_ns == f->ctime_ns &&
+           has_size(status, f);
+}
+
+/* Whether `path` is still the sampled file. Inode numbers are reused, so the
+ * file must also have existed when it was sampled. */
+static bool is_same_inode(int dir, const char *path, const struct stat *status,
+                          const struct sampled_file *f)
+{
+    int64_t birth_ns;
+
+    if (status->st_ino != f->inode || is_untouched(status, f)) {
+        return status->st_ino == f->inode;
+    }
+    birth_ns = mounts_birth_ns(dir, path);
+    return birth_ns != 0 && birth_ns <= f->ctime_ns;
+}
+
+/* Stops once `enough` files are equal. */
+static struct sample_match compare(int dir, struct unpack sample,
+                                   unsigned enough)
+{
+    struct sample_match n = {0};
+    struct sampled_file f;
+    struct stat status;
+
+    while (n.equal < enough && unpack_file(&sample, &f)) {
+        n.all++;
+        n.newest_ns = f.ctime_ns > n.newest_ns ? f.ctime_ns : n.newest_ns;
+        if (beneath_stat(dir, f.path, &status) == 0) {
+            n.present++;
+            n.equal +=
+                is_same_inode(dir, f.path, &status, &f) ||
+                (has_size(&status, &f) && checksum(dir, f.path) == f.sum);
+        }
+    }
+    return n;
+}
+
 struct sample_match sample_compare(const char *top, struct unpack sample)
 {
     const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    struct sample_match n = {0};
-    struct sampled_file f;
+    const struct sample_match n = compare(dir, sample, UINT_MAX);
 
-    while (unpack_file(&sample, &f)) {
-        n.all++;
-        n.newest_ns = f.ctime_ns > n.newest_ns ? f.ctime_ns : n.newest_ns;
-        if (is_same_inode(dir, f.path, f.inode, f.ctime_ns)) {
-            n.same++;
-        } else if (f.sum != 0 && checksum(dir, f.path) == f.sum) {
-            n.copied++;
-        }
-    }
     fd_close(dir);
     return n;
+}
+
+struct sample_match sample_compare_at(int dir, const struct buf *sample)
+{
+    return compare(dir, sample_unpack(sample), UINT_MAX);
+}
+
+bool sample_has_any(int dir, const struct buf *sample)
+{
+    return compare(dir, sample_unpack(sample), 1).equal > 0;
+}
+
+bool sample_is_current(int dir, const struct buf *sample)
+{
+    struct unpack u = sample_unpack(sample);
+    struct sampled_file f;
+    struct stat status;
+
+    while (unpack_file(&u, &f)) {
+        if (beneath_stat(dir, f.path, &status) < 0 ||
+            !is_untouched(&status, &f)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* A walk that ends with 1 at the first sampled file, or at a read error. */
@@ -166,13 +280,10 @@ struct sample_hunt {
 static bool is_file_of(const struct treewalk_entry *x,
                        const struct sampled_file *f)
 {
-    const uint32_t size_bits = (uint32_t)x->status.st_size + 1;
-
-    if (x->status.st_ino == f->inode &&
-        is_same_inode(x->parent->fd, x->name, f->inode, f->ctime_ns)) {
+    if (is_same_inode(x->parent->fd, x->name, &x->status, f)) {
         return true;
     }
-    return x->status.st_size > 0 && size_bits == f->sum >> 32 &&
+    return x->status.st_size > 0 && has_size(&x->status, f) &&
            checksum(x->parent->fd, x->name) == f->sum;
 }
 
@@ -222,7 +333,7 @@ bool sample_is_gone(const char *top, struct unpack sample)
                             .sample = sample};
     int fd;
 
-    if (n.all == 0 || n.same + n.copied > 0) {
+    if (n.all == 0 || n.equal > 0) {
         return false;
     }
     fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* sample: a few files of a folder, by which it is recognized after it has been
- * moved or copied. Blocks. */
+/* sample: a few files of a directory, by which it is recognized after it has
+ * been moved or copied. Blocks. */
 #ifndef P2P_ENGINE_RULES_SAMPLE_H
 #define P2P_ENGINE_RULES_SAMPLE_H
 
@@ -9,18 +9,35 @@
 
 #include "engine/local/index/pack.h"
 
+struct map;
+
 /* Append the path, inode, ctime and checksum of each sampled file. */
 void sample_take(const char *top, struct buf *out);
+/* The same for a few files that are not empty, below the directory `dir`: those
+ * of its entry `name`, or of all entries but the set `skipped`, which may be
+ * NULL. */
+void sample_take_entry(int dir, const char *name, struct buf *out);
+void sample_take_others(int dir, const struct map *skipped, struct buf *out);
+
+void sample_copy(struct buf *to, const struct buf *from);
+struct unpack sample_unpack(const struct buf *sample);
+/* Returns the path of the next file, or NULL at the end. */
+const char *sample_next_path(struct unpack *sample);
 
 struct sample_match {
-    /* Counts of sampled files: all, those with the same inode, and those with
-     * another inode but the same checksum. */
-    unsigned all, same, copied;
+    /* Counts of sampled files: all, those whose path exists, and those that
+     * have the same inode or the same checksum. */
+    unsigned all, present, equal;
     int64_t newest_ns; /* the sample's latest ctime */
 };
 
 /* Look for the sampled files in `top`. */
 struct sample_match sample_compare(const char *top, struct unpack sample);
+struct sample_match sample_compare_at(int dir, const struct buf *sample);
+/* Whether any sampled file is equal. */
+bool sample_has_any(int dir, const struct buf *sample);
+/* Whether no sampled file has been touched. */
+bool sample_is_current(int dir, const struct buf *sample);
 
 /* Whether it is certain that no sampled file is left below `top`, under any
  * name. This may walk the whole folder. */

@@ -285,7 +285,7 @@ static int recover_new(const struct share_scan *scan,
         return inherited;
     }
     set_inherited(scan, inherited == 1 || state == LASTIGNORE_LOST);
-    return rules_forget_if_reused(t->rules) || inherited == 1;
+    return inherited;
 }
 
 int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
@@ -294,7 +294,7 @@ int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
     enum lastignore_state state;
-    int moved, inherited;
+    int inherited;
 
     if (!t->is_directory) {
         return 0;
@@ -308,15 +308,12 @@ int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
     if (state == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }
-    moved = rules_follow_move(scan->db, scan->group, scan->name, t->path, e);
-    if (moved < 0 || state == LASTIGNORE_PRESENT) {
-        return moved;
+    if (state == LASTIGNORE_PRESENT) {
+        return 0;
     }
     inherited = rules_inherit(scan->db, scan->group, scan->name, t->path, e);
     if (inherited != 0) {
         return inherited;
     }
-    return (state == LASTIGNORE_NONE && last->is_directory &&
-            derive(scan, last)) ||
-           moved == 1;
+    return state == LASTIGNORE_NONE && last->is_directory && derive(scan, last);
 }

@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/rules/moved_evidence.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/public_namesakes.h"
+#include "engine/local/rules/sample.h"
+#include "engine/local/rules/state.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* A recorded entry, and the directory in which a namesake has been met. */
+struct evidence {
+    struct rules *r;
+    const struct private_entry *h;
+    const struct private_record *record;
+    int dir;
+    bool is_new_directory;
+    struct sample_match own, neighbours; /* found in `dir` */
+};
+
+/* The last result of compare_entries(). */
+struct record_comparison {
+    const struct private_record *record;
+    const struct rules_directory *directory;
+    struct sample_match entries;
+};
+
+/* ---- The old place ------------------------------------------------------- */
+
+static bool has_any_entry(int dir, const struct private_record *record)
+{
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    do {
+        h = map_next(record->entries, &cursor, NULL, NULL);
+    } while (h != NULL && !private_entry_exists(h, dir));
+    return h != NULL;
+}
+
+/* A link that was left at the old path leads to the new one. */
+static bool is_same_directory(int a, int b)
+{
+    struct stat first, second;
+
+    return fstat(a, &first) == 0 && fstat(b, &second) == 0 &&
+           first.st_dev == second.st_dev && first.st_ino == second.st_ino;
+}
+
+/* Whether another directory has taken the old path, as after "mv inbox old;
+ * mkdir inbox". */
+static bool is_replaced(const struct evidence *c, int old)
+{
+    struct sample_match left;
+
+    if (!c->is_new_directory || strcmp(c->record->path, c->r->top) == 0 ||
+        has_any_entry(old, c->record)) {
+        return false;
+    }
+    left = sample_compare_at(old, &c->record->neighbours);
+    return left.present == 0 || (left.equal == 0 && c->neighbours.equal > 0);
+}
+
+enum former_place { PLACE_HAS_ENTRY, PLACE_LACKS_ENTRY, PLACE_IS_GONE };
+
+static enum former_place examine_old_place(const struct evidence *c)
+{
+    enum former_place place = PLACE_IS_GONE;
+    int old;
+
+    if (c->record->has_departed) {
+        return PLACE_IS_GONE;
+    }
+    old = directories_open_at(c->r, c->record->path);
+    if (old >= 0 && !is_same_directory(old, c->dir)) {
+        if (private_entry_exists(c->h, old)) {
+            place = PLACE_HAS_ENTRY;
+        } else if (!is_replaced(c, old)) {
+            place = PLACE_LACKS_ENTRY;
+        }
+    }
+    fd_close(old);
+    return place;
+}
+
+/* Whether this scan is the first that could miss the entry. */
+static bool is_first_look(struct rules *r, const struct private_record *record)
+{
+    return !record->has_departed && directories_is_near(r, record->path);
+}
+
+/* ---- The new place ------------------------------------------------------- */
+
+/* Compare the samples of all entries of the record. `present` counts their
+ * names, up to the first that is missing. */
+static struct sample_match compare_entries(const struct evidence *c)
+{
+    struct sample_match total = {0};
+    const struct private_entry *h;
+    size_t cursor = 0;
+    bool has_all = true;
+
+    while ((h = map_next(c->record->entries, &cursor, NULL, NULL)) != NULL) {
+        const struct sample_match n = sample_compare_at(c->dir, &h->sample);
+
+        has_all = has_all && private_entry_exists(h, c->dir);
+        total.present += has_all;
+        total.all += n.all;
+        total.equal += n.equal;
+    }
+    return total;
+}
+
+/* Whether the directory looks like the recorded one as a whole. */
+static bool has_same_files(const struct evidence *c,
+                           const struct sample_match *entries)
+{
+    const struct sample_match *n = &c->neighbours;
+    const bool has_own = c->own.equal > 0;
+    const bool has_names = n->all > 0 && 2 * n->present >= n->all;
+
+    if (has_own && n->equal > 0) {
+        return true;
+    }
+    if (!c->is_new_directory) {
+        return false;
+    }
+    if (n->all > 0) {
+        return has_names && (has_own || n->equal > 0);
+    }
+    return entries->equal > 0 &&
+           entries->present == map_count(c->record->entries);
+}
+
+/* The comparison of a record with thousands of entries serves all of them. */
+static const struct sample_match *entries_in(const struct evidence *c,
+                                             const struct rules_directory *d)
+{
+    struct record_comparison *last = c->r->last_comparison;
+
+    if (last == NULL) {
+        last = c->r->last_comparison = mem_calloc(1, sizeof *last);
+    }
+    if (last->record != c->record || last->directory != d) {
+        *last = (struct record_comparison){c->record, d, compare_entries(c)};
+    }
+    return &last->entries;
+}
+
+/* ---- Deciding ------------------------------------------------------------ */
+
+static bool fits_new_entry(const struct evidence *c,
+                           const struct rules_directory *d)
+{
+    const struct sample_match *entries = entries_in(c, d);
+    const bool has_content =
+        c->own.equal > 0 || 2 * entries->equal > entries->all;
+    const bool is_first = is_first_look(c->r, c->record);
+    enum former_place old;
+
+    if (has_same_files(c, entries)) {
+        return true;
+    }
+    /* This leaves the disks of other folders alone. */
+    if (!has_content && !is_first) {
+        return false;
+    }
+    old = examine_old_place(c);
+    if (old == PLACE_LACKS_ENTRY) { /* the entry was moved by itself */
+        return c->own.equal > 0 && !c->h->is_wildcard;
+    }
+    return old == PLACE_IS_GONE;
+}
+
+/* A directory may have replaced a published one. A copy of a directory may also
+ * have been published in part while it was being made. */
+static bool fits_published_entry(const struct evidence *c)
+{
+    const struct sample_match *n = &c->neighbours;
+    const bool has_own = c->own.equal > 0;
+
+    if (c->h->type == PRIVATE_DIRECTORY && has_own && n->equal > 0) {
+        return true;
+    }
+    if (has_own || (2 * n->equal > n->all && is_first_look(c->r, c->record))) {
+        return examine_old_place(c) == PLACE_IS_GONE;
+    }
+    return false;
+}
+
+/* An ignored entry may still be published with its old content. That must not
+ * end the privacy of its changes. */
+static bool has_public_content(struct rules *r, const struct private_entry *h,
+                               const char *path)
+{
+    char *absolute = mem_join(h->record->path, h->name);
+    const char *old_path = directories_inside(r, absolute);
+    const bool may_be_own =
+        state_is_published(r, old_path != NULL ? old_path : path);
+
+    free(absolute);
+    return !may_be_own && public_namesakes_has_content(r, path);
+}
+
+bool moved_evidence_fits(struct rules *r, const struct private_entry *h,
+                         const char *path)
+{
+    const struct rules_directory *d = directories_parent(r, path);
+    const bool is_published = state_is_published(r, path);
+    struct evidence c = {.r = r, .h = h, .record = h->record};
+    bool fits;
+
+    c.dir = directories_open_at(r, d->absolute);
+    c.is_new_directory = directories_is_new(r, d);
+    c.own = sample_compare_at(c.dir, &h->sample);
+    c.neighbours = sample_compare_at(c.dir, &h->record->neighbours);
+    fits = is_published ? fits_published_entry(&c) : fits_new_entry(&c, d);
+    fd_close(c.dir);
+    return fits && !public_namesakes_has(r, path) &&
+           !has_public_content(r, h, path);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/rules/moved_pattern.h"
+
+#include <string.h>
+
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/patterns.h"
+#include "engine/local/rules/ruleset.h"
+#include "util/map.h"
+#include "wire/ignore.h"
+
+/* Returns the line of `d` that excludes the path of `h`, or NULL. */
+static const char *find_line(const struct rules_directory *d,
+                             const struct private_entry *h)
+{
+    const struct ignore_hit hit =
+        ignore_find(d->patterns, h->inside, h->type != PRIVATE_FILE);
+
+    return hit.verdict == IGNORE_EXCLUDED ? hit.line : NULL;
+}
+
+static bool has_file(const struct rules_directory *d)
+{
+    return d->text != NULL && !d->is_remembered;
+}
+
+/* Returns the directory at the owner's path, with its patterns. */
+static const struct rules_directory *load_owner(struct rules *r,
+                                                const char *owner)
+{
+    const char *inside = directories_inside(r, owner);
+    struct rules *other;
+
+    if (inside != NULL) {
+        return patterns_load(r, directories_get(r, inside, strlen(inside)));
+    }
+    other = map_get_text(r->other_owners, owner);
+    if (other == NULL) {
+        other = ruleset_load_outer(r->setup.db, owner);
+        (void)map_put_text(r->other_owners, owner, other);
+    }
+    return other->root;
+}
+
+/* Another directory may have taken the owner's name. */
+static bool is_in_place(struct rules *r, const char *owner)
+{
+    return strcmp(owner, r->top) == 0 || lastnested_is_in_place(r, owner);
+}
+
+/* Whether the owner has been moved or copied to a place above `path`, and its
+ * .p2pignore edited there. */
+static bool is_edited_above(struct rules *r, const struct private_entry *h,
+                            const char *path)
+{
+    const bool is_foreign = directories_inside(r, h->owner) == NULL;
+
+    for (const struct rules_directory *d = directories_parent(r, path);
+         d != NULL; d = d->parent) {
+        const bool is_new = d == r->root ? is_foreign && !rules_were_stored(r)
+                                         : directories_is_new(r, d);
+
+        if (is_new && has_file(d) && lastnested_resembles(r, h->owner, d)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool moved_pattern_find(struct rules *r, const struct private_entry *h,
+                        const char *path, struct moved_pattern *out)
+{
+    const struct rules_directory *owner;
+
+    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
+         d = d->parent) {
+        *out = (struct moved_pattern){d->absolute,
+                                      find_line(patterns_load(r, d), h)};
+        if (out->line != NULL) {
+            return true;
+        }
+    }
+    out->owner = h->owner;
+    if (*h->owner == '\0') {
+        return true;
+    }
+    owner = load_owner(r, h->owner);
+    out->line = find_line(owner, h);
+    /* A directory that has left an unchanged owner is no new owner, however
+     * alike the two are. */
+    if (out->line != NULL && has_file(owner) &&
+        !directories_exists(r, h->record->path)) {
+        return true;
+    }
+    if (is_edited_above(r, h, path)) {
+        return false;
+    }
+    return out->line != NULL || !has_file(owner) || !is_in_place(r, h->owner);
+}
+
+static bool has_owner_left(struct rules *r, const struct private_entry *h)
+{
+    const struct rules_directory *d;
+
+    if (directories_inside(r, h->owner) == NULL) {
+        return false;
+    }
+    d = load_owner(r, h->owner);
+    return !(has_file(d) && find_line(d, h) != NULL) &&
+           !is_in_place(r, h->owner);
+}
+
+const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
+{
+    const struct rules_directory *d;
+    size_t cursor = 0;
+
+    if (*h->owner != '\0' && !has_owner_left(r, h)) {
+        return h->owner;
+    }
+    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        if (find_line(d, h) != NULL && directories_is_new(r, d)) {
+            return d->absolute;
+        }
+    }
+    return "";
+}

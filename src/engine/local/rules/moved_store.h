@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: MIT */
+/* moved_store: updates the records of hidden entries after a walk. */
+#ifndef P2P_ENGINE_RULES_MOVED_STORE_H
+#define P2P_ENGINE_RULES_MOVED_STORE_H
+
+#include "engine/local/rules/rules_internal.h"
+
+/* Add what the walk has hidden. With `is_search`, the walk has also looked for
+ * moved entries, so the recorded ones that are missing count as departed. */
+void moved_store(struct rules *r, bool is_search);
+
+#endif /* P2P_ENGINE_RULES_MOVED_STORE_H */

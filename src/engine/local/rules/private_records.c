@@ -1,0 +1,343 @@
+/* SPDX-License-Identifier: MIT */
+/* A row is packed (pack.h) as the directory's mtime and sample, followed by its
+ * entries in the order of their names. Its key ends in the directory. For a
+ * departed record, "//" and a checksum of the names follow, so that a directory
+ * that is made and deleted again and again leaves only one. */
+#include "config.h"
+
+#include "engine/local/rules/private_records.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/local/disk/crc32c.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/rules/sample.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* A wildcard may hide thousands of entries, and a few identify their
+ * directory. */
+enum { SAMPLED_WILDCARDS = 4 };
+
+/* ---- One record ---------------------------------------------------------- */
+
+struct private_record *private_record_new(const char *path)
+{
+    struct private_record *record = mem_calloc(1, sizeof *record);
+
+    record->path = mem_strdup(path);
+    record->entries = map_new();
+    buf_init(&record->neighbours, PACK_MAX);
+    buf_init(&record->stored, PACK_MAX);
+    return record;
+}
+
+static void free_entry(void *entry)
+{
+    struct private_entry *h = entry;
+
+    buf_close(&h->sample);
+    free(h->strings);
+    free(h);
+}
+
+void private_record_free(void *record)
+{
+    struct private_record *k = record;
+
+    map_free(k->entries, free_entry);
+    buf_close(&k->neighbours);
+    buf_close(&k->stored);
+    free(k->path);
+    free(k);
+}
+
+struct private_record *private_record_get(struct map *records, const char *path)
+{
+    struct private_record *record = map_get_text(records, path);
+
+    if (record == NULL) {
+        record = private_record_new(path);
+        (void)map_put_text(records, path, record);
+    }
+    return record;
+}
+
+static void copy_strings(struct private_entry *to,
+                         const struct private_entry *from)
+{
+    const char *origin = from->origin != NULL ? from->origin : "";
+    char *end;
+
+    to->strings = mem_alloc(strlen(from->name) + strlen(from->owner) +
+                            strlen(from->inside) + strlen(origin) + 4);
+    to->name = to->strings;
+    end = stpcpy(to->strings, from->name) + 1;
+    to->owner = end;
+    end = stpcpy(end, from->owner) + 1;
+    to->inside = end;
+    end = stpcpy(end, from->inside) + 1;
+    to->origin = from->origin != NULL ? end : NULL;
+    (void)stpcpy(end, origin);
+}
+
+struct private_entry *private_record_add(struct private_record *record,
+                                         const struct private_entry *entry)
+{
+    struct private_entry *h = map_get_text(record->entries, entry->name);
+
+    if (h != NULL) {
+        return h;
+    }
+    h = mem_alloc(sizeof *h);
+    *h = (struct private_entry){.type = entry->type,
+                                .is_wildcard = entry->is_wildcard,
+                                .record = record};
+    copy_strings(h, entry);
+    buf_init(&h->sample, PACK_MAX);
+    sample_copy(&h->sample, &entry->sample);
+    (void)map_put_text(record->entries, h->name, h);
+    return h;
+}
+
+bool private_entry_exists(const struct private_entry *h, int dir)
+{
+    return dir >= 0 &&
+           (faccessat(dir, h->name, F_OK, AT_SYMLINK_NOFOLLOW) == 0 ||
+            errno != ENOENT);
+}
+
+/* ---- Samples ------------------------------------------------------------- */
+
+void private_record_sample_entries(struct private_record *record, int dir)
+{
+    struct private_entry *h;
+    unsigned wildcards = 0;
+    size_t cursor = 0;
+
+    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (!sample_is_current(dir, &h->sample)) {
+            buf_clear(&h->sample);
+        }
+        wildcards += h->is_wildcard && buf_length(&h->sample) > 0;
+    }
+    for (cursor = 0;
+         (h = map_next(record->entries, &cursor, NULL, NULL)) != NULL;) {
+        const bool is_wanted = !h->is_wildcard || wildcards < SAMPLED_WILDCARDS;
+
+        if (is_wanted && buf_length(&h->sample) == 0) {
+            sample_take_entry(dir, h->name, &h->sample);
+            wildcards += h->is_wildcard && buf_length(&h->sample) > 0;
+        }
+    }
+}
+
+static void sample_neighbours(int dir, struct private_record *record)
+{
+    struct storage_stamp stamp = {0};
+    struct stat status;
+
+    if (fstat(dir, &status) == 0) {
+        storage_make_stamp(&status, &stamp);
+    }
+    if (stamp.mtime_ns != record->mtime_ns ||
+        !sample_is_current(dir, &record->neighbours)) {
+        buf_clear(&record->neighbours);
+        sample_take_others(dir, record->entries, &record->neighbours);
+        record->mtime_ns = stamp.mtime_ns;
+    }
+}
+
+void private_record_sample(struct private_record *record, int dir)
+{
+    private_record_sample_entries(record, dir);
+    sample_neighbours(dir, record);
+}
+
+/* ---- Storing ------------------------------------------------------------- */
+
+static int compare_names(const void *a, const void *b)
+{
+    const struct private_entry *const *left = a, *const *right = b;
+
+    return strcmp((*left)->name, (*right)->name);
+}
+
+/* Returns a checksum of the names. */
+static uint32_t pack_record(const struct private_record *record,
+                            struct buf *out)
+{
+    const size_t count = map_count(record->entries);
+    const struct private_entry **sorted =
+        mem_calloc(count + 1, sizeof(struct private_entry *));
+    const char *owner = NULL;
+    size_t cursor = 0;
+    uint32_t sum = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        sorted[i] = map_next(record->entries, &cursor, NULL, NULL);
+    }
+    qsort(sorted, count, sizeof(struct private_entry *), compare_names);
+    pack_number(out, (uint64_t)record->mtime_ns);
+    pack_bytes(out, buf_head(&record->neighbours),
+               buf_length(&record->neighbours));
+    for (size_t i = 0; i < count; i++) {
+        const struct private_entry *h = sorted[i];
+
+        pack_text(out, h->name);
+        pack_number(out, h->type);
+        pack_number(out, h->is_wildcard);
+        /* NULL stands for the owner of the previous entry. */
+        pack_text(out, text_equal(h->owner, owner) ? NULL : h->owner);
+        pack_text(out, h->inside);
+        pack_text(out, h->origin);
+        pack_bytes(out, buf_head(&h->sample), buf_length(&h->sample));
+        owner = h->owner;
+        sum = crc32c(sum, h->name, strlen(h->name) + 1);
+    }
+    free(sorted);
+    return sum;
+}
+
+static bool is_stored_as(const struct private_record *old,
+                         const struct buf *value)
+{
+    return old != NULL && buf_length(&old->stored) == buf_length(value) &&
+           memcmp(buf_head(&old->stored), buf_head(value), buf_length(value)) ==
+               0;
+}
+
+void private_record_store(struct profiledb *db, const char *prefix,
+                          const struct private_record *record,
+                          const struct private_record *old)
+{
+    struct buf value;
+    uint32_t sum;
+    char *key;
+
+    buf_init(&value, PACK_MAX);
+    sum = pack_record(record, &value);
+    key = record->has_departed
+              ? mem_printf("%s%s//%08x", prefix, record->path, (unsigned)sum)
+              : mem_printf("%s%s", prefix, record->path);
+    if (map_count(record->entries) == 0) {
+        if (old != NULL) {
+            profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+        }
+    } else if (!is_stored_as(old, &value)) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
+                      buf_length(&value));
+    }
+    buf_close(&value);
+    free(key);
+}
+
+/* ---- All records --------------------------------------------------------- */
+
+static struct private_entry *add_indexed(struct private_records *all,
+                                         struct private_record *record,
+                                         const struct private_entry *entry)
+{
+    const bool is_new = map_get_text(record->entries, entry->name) == NULL;
+    struct private_entry *h = private_record_add(record, entry);
+
+    if (is_new) {
+        h->next_namesake = map_put_text(all->names, h->name, h);
+    }
+    return h;
+}
+
+void private_records_add(struct private_records *all, const char *directory,
+                         const struct private_entry *entry)
+{
+    (void)add_indexed(all, private_record_get(all->present, directory), entry);
+}
+
+static void unpack_sample(struct unpack *u, struct buf *out)
+{
+    size_t size = 0;
+    const uint8_t *bytes = unpack_bytes(u, &size);
+
+    (void)buf_append(out, bytes, size);
+}
+
+/* Returns false if the row is malformed. */
+static bool unpack_record(struct private_records *all,
+                          struct private_record *record, struct unpack u)
+{
+    struct private_entry h = {0};
+
+    record->mtime_ns = (int64_t)unpack_number(&u);
+    unpack_sample(&u, &record->neighbours);
+    while (u.left > 0 && !u.has_failed) {
+        const char *owner;
+
+        h.name = unpack_text(&u);
+        h.type = (enum private_type)unpack_number(&u);
+        h.is_wildcard = unpack_number(&u) != 0;
+        owner = unpack_text(&u);
+        h.owner = owner != NULL ? owner : h.owner;
+        h.inside = unpack_text(&u);
+        h.origin = unpack_text(&u);
+        if (h.name == NULL || h.owner == NULL || h.inside == NULL) {
+            return false;
+        }
+        unpack_sample(&u, &add_indexed(all, record, &h)->sample);
+    }
+    return !u.has_failed;
+}
+
+static void on_row(void *records, const struct profiledb_row *row)
+{
+    struct private_records *all = records;
+    const char *key = (const char *)row->key + strlen(all->prefix);
+    const char *suffix = strstr(key, "//");
+    struct private_record *record =
+        private_record_get(suffix != NULL ? all->departed : all->present, key);
+
+    if (suffix != NULL) {
+        record->has_departed = true;
+        record->path[suffix - key] = '\0';
+    }
+    record->is_damaged =
+        row->is_damaged ||
+        !unpack_record(all, record,
+                       (struct unpack){row->value, row->size, false});
+    all->has_damage |= record->is_damaged;
+    if (!record->is_damaged && !record->has_departed) {
+        (void)buf_append(&record->stored, row->value, row->size);
+    }
+}
+
+int private_records_load(struct profiledb *db, const char *prefix,
+                         struct private_records **out)
+{
+    struct private_records *all = mem_alloc(sizeof *all);
+
+    *all = (struct private_records){.present = map_new(),
+                                    .departed = map_new(),
+                                    .names = map_new(),
+                                    .prefix = prefix};
+    *out = all;
+    return db == NULL ? 0
+                      : profiledb_each(db, PROFILEDB_META, prefix,
+                                       strlen(prefix), on_row, all);
+}
+
+void private_records_free(struct private_records *all)
+{
+    if (all != NULL) {
+        map_free(all->names, NULL);
+        map_free(all->departed, private_record_free);
+        map_free(all->present, private_record_free);
+        free(all);
+    }
+}

@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A namesake of a private entry is held back only if there is evidence of a move or a copy."""
+import shutil
+import sys
+from functools import partial
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run
+from ignorelib import MODES, Folder
+from publishlib import contents
+
+
+def cleaned(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c d src/index.html src/art/logo data/cache', 'dist/*\n/data/')
+    shutil.copytree(folder.top / 'src', folder.top / 'dist')
+    folder.expect('a b c d src/index.html src/art/logo', 'the first version')
+    with folder.unseen():
+        for name in 'dist', 'data':
+            shutil.rmtree(folder.top / name)
+        folder.move('src', 'web')
+    public = 'a b c d web/index.html web/art/logo'
+    folder.expect(public, 'published files are renamed while their ignored copies are deleted')
+    folder.add('docs/index.html docs/data/results')
+    folder.expect(public + ' docs/index.html docs/data/results', 'later namesakes')
+
+
+def copied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a 2024/b 2024/taxes/x inbox/1.jpg inbox/2.jpg inbox/3.jpg',
+                    '2024/taxes/\n/inbox/*.jpg')
+    folder.expect('a 2024/b', 'the first version')
+    with folder.unseen():
+        shutil.copytree(folder.top / '2024', folder.top / 'copy')
+        (folder.top / 'copy/taxes/x').write_text('edited')
+        shutil.copytree(folder.top / 'inbox', folder.top / 'backup')
+    folder.expect('a 2024/b copy/b', 'copies of parents')
+    with folder.unseen():
+        shutil.copytree(folder.top / '2024/taxes', folder.top / 'bank/taxes')
+        (folder.top / 'rome').mkdir()
+        for name in '1.jpg', '2.jpg':
+            folder.move('inbox/' + name, 'rome/' + name)
+    folder.expect('a 2024/b copy/b bank/taxes/x rome/1.jpg rome/2.jpg',
+                  'a copy of the entry itself, and files that leave a wildcard')
+
+
+def returned(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c 2024/d 2024/taxes/x', '2024/taxes/')
+    folder.expect('a b c 2024/d', 'the first version')
+    away = (folder.top / '2024').rename(lab.path('away'))
+    folder.expect('a b c', 'the parent has gone')
+    shutil.copytree(away, lab.path('restored'))
+    Path(lab.path('restored', 'taxes/x')).write_text('edited')
+    Path(lab.path('restored')).rename(folder.top / 'italy')
+    folder.expect('a b c italy/d', 'it returns under another name, with other inodes')
+
+
+def second_item(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a src/index.html dist/index.html', 'dist/*')
+    folder.expect('a src/index.html', 'the first item')
+    shutil.rmtree(folder.top / 'dist')
+    anna.do(MODES[0] % folder.top + ' --as second')
+    check('src/index.html' in contents(anna, 'second'), 'a namesake that was there before')
+
+
+def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b data/x', 'data/')
+    folder.expect('a b', 'the first version')
+    copy = Path(shutil.copytree(folder.top, lab.path('copy')))
+    (copy / '.p2pignore').write_text('*.tmp\n')
+    anna.do(MODES[0] % copy)
+    check('data/x' in contents(anna, 'copy'), "an edit of a copy's patterns ends them there")
+
+
+PARTS = {'second_item': [second_item], 'edited_copy': [edited_copy],
+         **{part.__name__: [partial(part, mode) for mode in MODES]
+            for part in (cleaned, copied, returned)}}
+run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))
