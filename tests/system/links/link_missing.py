@@ -119,19 +119,22 @@ def slow_save(lab: Lab, anna: Client, _: Client) -> None:
 def restarted(lab: Lab, anna: Client, _: Client) -> None:
     """A restart does not forget that an original was missing."""
     top = Path(lab.path('desk'))
-    names = 'scan', 'album/scan', 'album/kept', 'deleted/1', 'back/1', 'signal/1', 'edited'
-    scan, inner, _kept, deleted, back, signal, edited = (write(top / name, name) for name in names)
-    folders = [path.parent for path in (deleted, back, signal)]
+    names = 'scan', 'album/scan', 'album/kept', 'deleted/1', 'back/1', 'edited'
+    scan, inner, _kept, deleted, back, edited = (write(top / name, name) for name in names)
+    signals = [write(top / name / '1', name) for name in ('first', 'second')]
+    folders = [path.parent for path in (deleted, back, *signals)]
     share(anna, scan, edited, inner.parent, *folders)
     links = {name: link(anna, name) for name in (
-        'scan', 'album/scan', 'deleted', 'back', 'signal', 'edited')}
+        'scan', 'album/scan', 'deleted', 'back', 'edited', 'first', 'second')}
     for folder in folders:
         folder.rename(lab.path(folder.name))
     outlast_delay(lab, anna)
     scan.rename(lab.path('filed'))
     inner.unlink()
-    write(signal, 'private')
-    await_end(anna, links['signal'])  # at once, by a check that also misses the two files
+    # These links end at once. The second one shows that a whole check has missed both files.
+    for signal in signals:
+        write(signal, 'private')
+        await_end(anna, links[signal.parent.name])
     anna.stop()
     edited.unlink()
     for path in scan, inner, deleted, edited:
@@ -165,6 +168,20 @@ def moved(lab: Lab, anna: Client, _: Client) -> None:
              and gives(links['elsewhere'], '1', 'elsewhere'), 'the folders that only moved')
 
 
+def verified(lab: Lab, anna: Client, _: Client) -> None:
+    """A check of the pieces records the metadata of the files that have taken the path."""
+    file = write(Path(lab.path('desk/album/1')), 'holiday')
+    share(anna, file.parent)
+    made = link(anna, 'album')
+    file.parent.rename(lab.path('filed'))
+    outlast_delay(lab, anna)
+    anna.do('logout')  # links are not checked meanwhile
+    write(file, 'private')
+    anna.refused('verify club album', 'verify')
+    anna.do('login anna "password of anna"')
+    wait_for(lambda: ended(anna, made), 'the end of the link to a folder that was verified')
+
+
 @mounts
 def unplugged(lab: Lab, anna: Client, _: Client) -> None:
     point = lab.path('stick')
@@ -180,4 +197,4 @@ def unplugged(lab: Lab, anna: Client, _: Client) -> None:
 
 
 try_namespace()
-run(lambda: run_parts(shared, served, slow_save, restarted, moved, unplugged))
+run(lambda: run_parts(shared, served, slow_save, restarted, moved, verified, unplugged))

@@ -49,13 +49,20 @@ enum original_presence {
     PRESENCE_REPLACED, /* it was missing, and the path has other files */
 };
 
+/* What is stored about a missing original, in weblink.absent. */
+struct original_absence {
+    uint8_t copy[INDEX_HASH];
+    struct renamed_item_sample sample;
+};
+
 /* The original of one item of one link. */
 struct link_original {
     uint32_t link;
-    char *item;           /* its key in weblink.items */
-    struct index_key row; /* of the version that was last seen here */
-    char *inside;         /* the link's path inside the item, or NULL */
-    char *path;           /* of the linked file or folder */
+    char *item; /* its key in weblink.items */
+    struct index_key row;
+    struct renamed_item_sample sample; /* taken when an absence begins */
+    char *inside; /* the link's path inside the item, or NULL */
+    char *path;   /* of the linked file or folder */
     char *folder; /* the shared folder, or the directory of a single file */
     bool is_single_file;
     bool has_row;
@@ -99,7 +106,7 @@ static void free_original(void *arg)
     }
 }
 
-/* Whether only the files of `o->row` count as this original. */
+/* Whether only the files of `o->sample` count as this original. */
 static bool needs_same_files(const struct link_original *o)
 {
     return o->is_absent && !o->is_recent;
@@ -134,12 +141,12 @@ static char *true_path_of(struct core *c, const struct weblink *l,
 static void load_absence(struct weblink *l, struct link_original *o)
 {
     const char *hex = json_string_value(json_object_get(l->absent, o->item));
-    struct index_key last;
+    struct original_absence last;
 
     o->is_absent = hex != NULL && hex_decode(hex, &last, sizeof last) == 0 &&
                    memcmp(last.copy, o->row.copy, INDEX_HASH) == 0;
     if (o->is_absent) {
-        o->row = last;
+        o->sample = last.sample;
     } else if (json_object_del(l->absent, o->item) == 0) {
         l->has_new_pins = true;
     }
@@ -184,9 +191,7 @@ static struct link_original *update_original(const struct link_originals *all,
     }
     if (row != NULL && known != NULL &&
         memcmp(known->row.copy, row->copy, INDEX_HASH) == 0) {
-        if (!needs_same_files(known)) {
-            known->row = row->key;
-        }
+        known->row = row->key;
         return known;
     }
     /* A served file loses its row as soon as it is deleted, even by a program
@@ -284,18 +289,33 @@ static enum original_presence examine_path(const char *path, bool is_file)
                                                : PRESENCE_UNKNOWN;
 }
 
-static bool is_back(struct profiledb *db, const struct link_original *o)
+/* Without its record the item is being replaced, which causes another check. */
+static enum original_presence examine_return(struct profiledb *db,
+                                             const struct link_original *o)
 {
     struct item_record *r = NULL;
-    const bool is = item_load(db, o->row, &r, NULL) == 0 &&
-                    renamed_item_is_back(r, o->inside);
+    bool is_back;
 
+    if (item_load(db, o->row, &r, NULL) < 0) {
+        return PRESENCE_UNKNOWN;
+    }
+    is_back = renamed_item_is_back(r, &o->sample);
     item_record_free(r);
-    return is;
+    return is_back ? PRESENCE_HERE : PRESENCE_REPLACED;
+}
+
+static void take_sample(struct profiledb *db, struct link_original *o)
+{
+    struct item_record *r = NULL;
+
+    if (item_load(db, o->row, &r, NULL) == 0) {
+        o->sample = renamed_item_take_sample(r, o->inside);
+    }
+    item_record_free(r);
 }
 
 static enum original_presence examine(struct profiledb *db,
-                                      const struct link_original *o)
+                                      struct link_original *o)
 {
     const enum original_presence presence =
         examine_path(o->path, o->is_single_file);
@@ -308,7 +328,10 @@ static enum original_presence examine(struct profiledb *db,
         return PRESENCE_UNKNOWN;
     }
     if (presence == PRESENCE_HERE) {
-        return is_back(db, o) ? PRESENCE_HERE : PRESENCE_REPLACED;
+        return examine_return(db, o);
+    }
+    if (!o->is_absent) {
+        take_sample(db, o);
     }
     /* A served directory that has moved as a whole keeps its rows. */
     if (o->has_row && examine_path(o->folder, false) == PRESENCE_MISSING) {
@@ -346,7 +369,8 @@ static void end_link(struct core *c, const struct link_original *o)
 
 static void set_absent(struct core *c, struct link_original *o, bool is_absent)
 {
-    char hex[2 * sizeof o->row + 1];
+    struct original_absence absence = {.sample = o->sample};
+    char hex[2 * sizeof absence + 1];
     struct weblink *l;
 
     if (o->is_absent == is_absent) {
@@ -358,7 +382,8 @@ static void set_absent(struct core *c, struct link_original *o, bool is_absent)
         return;
     }
     if (is_absent) {
-        hex_encode(&o->row, sizeof o->row, hex);
+        memcpy(absence.copy, o->row.copy, INDEX_HASH);
+        hex_encode(&absence, sizeof absence, hex);
         json_object_set_new(l->absent, o->item, json_string(hex));
     } else {
         json_object_del(l->absent, o->item);

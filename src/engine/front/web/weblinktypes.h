@@ -30,7 +30,7 @@ struct weblink {
      * "BY/NAME" -> [copy key, deadline in seconds since 1970]. */
     json_t *removed;
     /* Those whose original was missing at the last check (link_originals.h):
-     * "BY/NAME" -> the index key of the version that was here, in hex. */
+     * "BY/NAME" -> its copy key and a sample of its files, in hex. */
     json_t *absent;
     json_t *record;  /* of the files that it gives (webrecord.h) */
     json_t *uploads; /* guests' files that no version has had yet (likewise) */

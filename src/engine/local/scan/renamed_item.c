@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "crypto/sha256.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
@@ -66,13 +67,11 @@ static bool leads_elsewhere(int dir, const char *name)
            (S_ISLNK(entry.stx_mode) || (entry.stx_attributes & mounts) != 0);
 }
 
-/* Whether the entry `name` of `dir` has the very file that was hashed as number
- * `file` of the item. */
-static bool has_file(int dir, const char *name, const struct item_record *r,
-                     size_t file)
+/* Returns the present metadata of number `file` of the item, if the item is the
+ * entry `name` of `dir`. It is all zero for a missing file. */
+static struct storage_stamp stamp_at(int dir, const char *name,
+                                     const struct manifest *m, size_t file)
 {
-    const struct manifest *m = r->manifest;
-    const struct storage_stamp *hashed = &r->stamps[file];
     char *path = m->is_directory ? mem_join(name, m->files[file].true_path)
                                  : mem_strdup(name);
     struct storage_stamp now = {0};
@@ -82,6 +81,17 @@ static bool has_file(int dir, const char *name, const struct item_record *r,
         storage_make_stamp(&status, &now);
     }
     free(path);
+    return now;
+}
+
+/* Whether the entry `name` of `dir` has the very file that was hashed as number
+ * `file` of the item. */
+static bool has_file(int dir, const char *name, const struct item_record *r,
+                     size_t file)
+{
+    const struct storage_stamp *hashed = &r->stamps[file];
+    const struct storage_stamp now = stamp_at(dir, name, r->manifest, file);
+
     return now.inode != 0 && now.inode == hashed->inode &&
            now.size == hashed->size && now.mtime_ns == hashed->mtime_ns;
 }
@@ -125,15 +135,24 @@ bool renamed_item_is_found(const struct item_record *r)
     return is_found;
 }
 
-bool renamed_item_is_back(const struct item_record *r, const char *inside)
+static uint64_t identify(const struct storage_stamp *stamp)
 {
-    DIR *dir = r->stamps != NULL ? opendir(r->directory) : NULL;
-    size_t first = 0, count = 0;
-    bool is_back = false;
+    const uint64_t facts[] = {stamp->inode, stamp->size,
+                              (uint64_t)stamp->mtime_ns};
+    uint8_t hash[SHA256_SIZE];
+    uint64_t id;
 
-    if (dir == NULL) {
-        return false;
-    }
+    sha256_digest(facts, sizeof facts, hash);
+    memcpy(&id, hash, sizeof id);
+    return stamp->inode != 0 ? id : 0;
+}
+
+struct renamed_item_sample renamed_item_take_sample(const struct item_record *r,
+                                                    const char *inside)
+{
+    struct renamed_item_sample sample = {{0}};
+    size_t first = 0, count = 0;
+
     if (inside != NULL) {
         count = choice_find(r->manifest, inside, strlen(inside), &first);
     }
@@ -141,8 +160,33 @@ bool renamed_item_is_back(const struct item_record *r, const char *inside)
         first = 0;
         count = r->manifest->file_count;
     }
-    for (size_t i = first; !is_back && i < first + count; i++) {
-        is_back = has_file(dirfd(dir), r->file_name, r, i);
+    if (r->stamps == NULL || count == 0) {
+        return sample;
+    }
+    for (size_t i = 0; i < RENAMED_ITEM_SAMPLE; i++) {
+        sample.files[i] =
+            identify(&r->stamps[first + i * count / RENAMED_ITEM_SAMPLE]);
+    }
+    return sample;
+}
+
+bool renamed_item_is_back(const struct item_record *r,
+                          const struct renamed_item_sample *sample)
+{
+    DIR *dir = opendir(r->directory);
+    bool is_back = false;
+
+    if (dir == NULL) {
+        return false;
+    }
+    for (size_t i = 0; !is_back && i < r->manifest->file_count; i++) {
+        const struct storage_stamp now =
+            stamp_at(dirfd(dir), r->file_name, r->manifest, i);
+        const uint64_t id = identify(&now);
+
+        for (size_t k = 0; id != 0 && k < RENAMED_ITEM_SAMPLE; k++) {
+            is_back |= sample->files[k] == id;
+        }
     }
     closedir(dir);
     return is_back;
