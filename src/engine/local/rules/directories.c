@@ -68,6 +68,11 @@ const char *directories_inside(const struct rules *r, const char *absolute)
     return absolute[length] == '\0' ? "" : NULL;
 }
 
+bool directories_has_moved(const struct rules *r)
+{
+    return r->setup.previous != NULL && !rules_were_stored(r);
+}
+
 bool directories_is_near(struct rules *r, const char *absolute)
 {
     bool is_near = directories_inside(r, absolute) != NULL;
@@ -79,7 +84,7 @@ bool directories_is_near(struct rules *r, const char *absolute)
         return is_near;
     }
     r->needs_previous = true;
-    return r->setup.previous != NULL;
+    return directories_has_moved(r);
 }
 
 /* The lookup is relative where it can be, because the absolute path may exceed

@@ -133,9 +133,16 @@ static bool match_entry(struct rules *r, struct private_entry *h,
     struct moved_pattern pattern;
     bool is_held;
 
-    if (h->type == (is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY) ||
-        (!is_same_place && !moved_evidence_fits(r, h, path))) {
+    if (h->type == (is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY)) {
         return false;
+    }
+    if (!is_same_place) {
+        const enum moved_evidence evidence = moved_evidence_find(r, h, path);
+
+        if (evidence == EVIDENCE_NONE) {
+            return false;
+        }
+        h->is_found |= evidence == EVIDENCE_CONTENT;
     }
     if (is_included(r, h, path, is_directory, m)) {
         h->is_released |= is_same_place && h->origin != NULL;
@@ -153,7 +160,6 @@ static bool match_entry(struct rules *r, struct private_entry *h,
                                            .inside = h->inside,
                                            .origin = origin};
 
-        h->is_found |= !is_same_place;
         r->needs_previous |= !is_same_place;
         m->origin = record(r, path, is_directory, here)->origin;
         /* The advice names no .p2pignore of another folder. */

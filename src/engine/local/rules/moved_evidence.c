@@ -209,8 +209,9 @@ static bool has_public_content(struct rules *r, const struct private_entry *h,
     return !may_be_own && public_namesakes_has_content(r, path);
 }
 
-bool moved_evidence_fits(struct rules *r, const struct private_entry *h,
-                         const char *path)
+enum moved_evidence moved_evidence_find(struct rules *r,
+                                        const struct private_entry *h,
+                                        const char *path)
 {
     const struct rules_directory *d = directories_parent(r, path);
     const bool is_published = state_is_published(r, path);
@@ -223,6 +224,9 @@ bool moved_evidence_fits(struct rules *r, const struct private_entry *h,
     c.neighbours = sample_compare_at(c.dir, &h->record->neighbours);
     fits = is_published ? fits_published_entry(&c) : fits_new_entry(&c, d);
     fd_close(c.dir);
-    return fits && !public_namesakes_has(r, path) &&
-           !has_public_content(r, h, path);
+    if (!fits || public_namesakes_has(r, path, c.own.equal > 0) ||
+        has_public_content(r, h, path)) {
+        return EVIDENCE_NONE;
+    }
+    return c.own.equal > 0 ? EVIDENCE_CONTENT : EVIDENCE_SUSPECT;
 }

@@ -8,8 +8,15 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
+enum moved_evidence {
+    EVIDENCE_NONE,
+    EVIDENCE_SUSPECT, /* its place fits, but none of its own content does */
+    EVIDENCE_CONTENT,
+};
+
 /* Whether the entry at `path`, which has the name of `h`, is `h`. */
-bool moved_evidence_fits(struct rules *r, const struct private_entry *h,
-                         const char *path);
+enum moved_evidence moved_evidence_find(struct rules *r,
+                                        const struct private_entry *h,
+                                        const char *path);
 
 #endif /* P2P_ENGINE_RULES_MOVED_EVIDENCE_H */

@@ -101,30 +101,50 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
     return out->line != NULL || !has_file(owner) || !is_in_place(r, h->owner);
 }
 
-static bool has_owner_left(struct rules *r, const struct private_entry *h)
+/* Returns the directory that the owner has become, or NULL. It has the pattern
+ * still, or else the owner's files. */
+static const struct rules_directory *
+find_new_owner(struct rules *r, const struct private_entry *h, bool is_foreign)
 {
-    const struct rules_directory *d;
+    const struct rules_directory *d, *edited = NULL;
+    size_t cursor = 0;
 
-    if (directories_inside(r, h->owner) == NULL) {
-        return false;
+    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        if (d->text == NULL || !(is_foreign || directories_is_new(r, d))) {
+            continue;
+        }
+        if (find_line(d, h) != NULL &&
+            (!is_foreign || lastnested_resembles(r, h->owner, d))) {
+            return d;
+        }
+        if (has_file(d) && lastnested_resembles(r, h->owner, d)) {
+            edited = d;
+        }
     }
-    d = load_owner(r, h->owner);
-    return !(has_file(d) && find_line(d, h) != NULL) &&
-           !is_in_place(r, h->owner);
+    return edited;
 }
 
 const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
 {
+    const bool is_foreign = directories_inside(r, h->owner) == NULL;
     const struct rules_directory *d;
-    size_t cursor = 0;
 
-    if (*h->owner != '\0' && !has_owner_left(r, h)) {
+    if (*h->owner == '\0') {
         return h->owner;
     }
-    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
-        if (find_line(d, h) != NULL && directories_is_new(r, d)) {
-            return d->absolute;
-        }
+    if (is_foreign &&
+        (!directories_has_moved(r) || directories_exists(r, h->owner))) {
+        return h->owner;
     }
-    return "";
+    d = is_foreign ? NULL : load_owner(r, h->owner);
+    if (d != NULL && has_file(d) && find_line(d, h) != NULL) {
+        return h->owner;
+    }
+    if (d == NULL || !is_in_place(r, h->owner)) {
+        d = find_new_owner(r, h, is_foreign);
+    }
+    if (d == NULL) {
+        return is_foreign ? h->owner : "";
+    }
+    return has_file(d) && find_line(d, h) == NULL ? NULL : d->absolute;
 }

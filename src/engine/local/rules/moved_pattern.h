@@ -18,7 +18,7 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
                         const char *path, struct moved_pattern *out);
 
 /* Returns the owner to store for `h` after a walk, which may have met that
- * directory under a new name. */
+ * directory under a new name. Returns NULL if the pattern has ended. */
 const char *moved_pattern_follow(struct rules *r,
                                  const struct private_entry *h);
 

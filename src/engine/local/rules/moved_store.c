@@ -15,6 +15,24 @@
 #include "util/map.h"
 #include "util/mem.h"
 
+/* Note where the patterns are now, and drop the entries whose pattern has
+ * ended. An entry at its origin has just been matched, or checked. */
+static void follow_owners(struct rules *r, struct private_record *record,
+                          bool is_present)
+{
+    struct private_entry *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (h->origin != NULL || !is_present) {
+            h->owner = moved_pattern_follow(r, h);
+        }
+        if (h->owner == NULL) {
+            private_record_remove(record, h);
+        }
+    }
+}
+
 /* ---- Departures ---------------------------------------------------------- */
 
 /* Whether any sampled file shows that this is still the recorded directory. */
@@ -56,9 +74,48 @@ static void store_departed(struct rules *r, int dir,
         }
     }
     if (has_sample) {
+        follow_owners(r, departed, false);
         private_record_store(r->setup.db, PRIVATE_RECORDS, departed, NULL);
     }
     private_record_free(departed);
+}
+
+/* Update a record whose directory the walk cannot have met. */
+static void revise(struct rules *r, const struct private_record *old)
+{
+    struct private_record *now = private_record_new(old->path);
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    now->has_departed = old->has_departed;
+    now->mtime_ns = old->mtime_ns;
+    sample_copy(&now->neighbours, &old->neighbours);
+    while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
+        if (!h->is_found || !old->has_departed) {
+            (void)private_record_add(now, h);
+        }
+    }
+    follow_owners(r, now, false);
+    private_record_store(r->setup.db, PRIVATE_RECORDS, now, old);
+    private_record_free(now);
+}
+
+/* A folder that has moved takes along the patterns of the records at its old
+ * path. */
+static void revise_absent(struct rules *r, const struct map *records)
+{
+    const struct private_record *record;
+    size_t cursor = 0;
+
+    while ((record = map_next(records, &cursor, NULL, NULL)) != NULL) {
+        const bool is_due = directories_inside(r, record->path) != NULL
+                                ? record->has_departed
+                                : directories_has_moved(r);
+
+        if (is_due && !record->is_damaged) {
+            revise(r, record);
+        }
+    }
 }
 
 /* ---- One directory ------------------------------------------------------- */
@@ -101,18 +158,6 @@ static void take_over(struct rules *r, int dir, struct private_record *now,
     }
 }
 
-static void follow_owners(struct rules *r, struct private_record *now)
-{
-    struct private_entry *h;
-    size_t cursor = 0;
-
-    while ((h = map_next(now->entries, &cursor, NULL, NULL)) != NULL) {
-        if (h->origin != NULL) {
-            h->owner = moved_pattern_follow(r, h);
-        }
-    }
-}
-
 static void store_directory(struct rules *r, struct private_record *now,
                             bool is_search)
 {
@@ -134,7 +179,7 @@ static void store_directory(struct rules *r, struct private_record *now,
         private_record_sample(now, dir);
     }
     if (is_search) {
-        follow_owners(r, now);
+        follow_owners(r, now, true);
     }
     private_record_store(r->setup.db, PRIVATE_RECORDS, now, old);
     fd_close(dir);
@@ -221,6 +266,10 @@ void moved_store(struct rules *r, bool is_search)
     }
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
         add_outer(r, o);
+    }
+    if (is_search) {
+        revise_absent(r, all->departed);
+        revise_absent(r, all->present);
     }
     while (is_search &&
            (record = map_next(all->present, &cursor, NULL, NULL)) != NULL) {

@@ -56,6 +56,7 @@ void private_record_free(void *record)
     map_free(k->entries, free_entry);
     buf_close(&k->neighbours);
     buf_close(&k->stored);
+    free(k->key);
     free(k->path);
     free(k);
 }
@@ -106,6 +107,12 @@ struct private_entry *private_record_add(struct private_record *record,
     sample_copy(&h->sample, &entry->sample);
     (void)map_put_text(record->entries, h->name, h);
     return h;
+}
+
+void private_record_remove(struct private_record *record,
+                           struct private_entry *entry)
+{
+    free_entry(map_remove_text(record->entries, entry->name));
 }
 
 bool private_entry_exists(const struct private_entry *h, int dir)
@@ -221,6 +228,7 @@ void private_record_store(struct profiledb *db, const char *prefix,
 {
     struct buf value;
     uint32_t sum;
+    bool is_empty;
     char *key;
 
     buf_init(&value, PACK_MAX);
@@ -228,11 +236,12 @@ void private_record_store(struct profiledb *db, const char *prefix,
     key = record->has_departed
               ? mem_printf("%s%s//%08x", prefix, record->path, (unsigned)sum)
               : mem_printf("%s%s", prefix, record->path);
-    if (map_count(record->entries) == 0) {
-        if (old != NULL) {
-            profiledb_delete(db, PROFILEDB_META, key, strlen(key));
-        }
-    } else if (!is_stored_as(old, &value)) {
+    is_empty = map_count(record->entries) == 0;
+    if (old != NULL && old->key != NULL &&
+        (is_empty || strcmp(old->key, key) != 0)) {
+        profiledb_delete(db, PROFILEDB_META, old->key, strlen(old->key));
+    }
+    if (!is_empty && !is_stored_as(old, &value)) {
         profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
                       buf_length(&value));
     }
@@ -312,7 +321,8 @@ static void on_row(void *records, const struct profiledb_row *row)
         !unpack_record(all, record,
                        (struct unpack){row->value, row->size, false});
     all->has_damage |= record->is_damaged;
-    if (!record->is_damaged && !record->has_departed) {
+    record->key = mem_strdup((const char *)row->key);
+    if (!record->is_damaged) {
         (void)buf_append(&record->stored, row->value, row->size);
     }
 }

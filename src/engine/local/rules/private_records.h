@@ -45,6 +45,7 @@ struct private_record {
     int64_t mtime_ns;      /* of the directory, when it was sampled */
     struct buf neighbours; /* a sample of the directory's other files */
     struct map *entries;   /* name -> struct private_entry */
+    char *key;             /* of its row, or NULL */
     struct buf stored;     /* the row as it was loaded */
 };
 
@@ -77,6 +78,8 @@ struct private_record *private_record_get(struct map *records,
  * entry. */
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry);
+void private_record_remove(struct private_record *record,
+                           struct private_entry *entry);
 /* Sample the files in `dir`, where the old samples are out of date. Blocks. */
 void private_record_sample(struct private_record *record, int dir);
 /* The same without the neighbours. */

@@ -128,8 +128,6 @@ bool public_namesakes_is_current(struct rules *r, const char *path)
     return is;
 }
 
-/* A private directory may have copies of public files, so a public one counts
- * only at its own path, or once it has left that. */
 static bool may_be_here(const struct rules *r, const struct private_entry *h,
                         const struct rules_directory *here)
 {
@@ -147,7 +145,7 @@ static bool may_be_here(const struct rules *r, const struct private_entry *h,
 }
 
 /* The records of other folders may be out of date. */
-bool public_namesakes_has(struct rules *r, const char *path)
+bool public_namesakes_has(struct rules *r, const char *path, bool needs_move)
 {
     const struct rules_directory *d = directories_parent(r, path);
     const int dir = directories_open_at(r, d->absolute);
@@ -159,7 +157,7 @@ bool public_namesakes_has(struct rules *r, const char *path)
         if (directories_is_near(r, h->record->path)) {
             const struct sample_match n = sample_compare_at(dir, &h->sample);
 
-            is = 2 * n.equal > n.all && may_be_here(r, h, d);
+            is = 2 * n.equal > n.all && (!needs_move || may_be_here(r, h, d));
         }
     }
     fd_close(dir);

@@ -19,8 +19,10 @@ void public_namesakes_store(struct rules *r, const struct map *private_names);
 
 /* Whether `path` is recorded, and untouched since. */
 bool public_namesakes_is_current(struct rules *r, const char *path);
-/* Whether the entry at `path` is a recorded one. */
-bool public_namesakes_has(struct rules *r, const char *path);
+/* Whether the entry at `path` is a recorded one, or a copy of it. A private
+ * directory may have copies of public files; with `needs_move`, those do not
+ * count. */
+bool public_namesakes_has(struct rules *r, const char *path, bool needs_move);
 /* Whether it is a file whose content the previous version has, under any name.
  */
 bool public_namesakes_has_content(struct rules *r, const char *path);
