@@ -117,6 +117,7 @@ static void check_failed_reads(recover_fn *recover)
     assert_int_equal(profiledb_open(home, &db, NULL), 0);
     rules_remember_patterns(db, old, "*.raw\n");
     rules_set_place(db, "club", "top", old);
+    rules_note_original(db, "club", "top", old);
     do {
         profiledb_close(db);
         assert_int_equal(profiledb_open(home, &db, NULL), 0);
@@ -136,6 +137,7 @@ static void failed_read_is_not_a_missing_row(void **state)
     (void)state;
     check_failed_reads(inherit_by_sample);
     check_failed_reads(rules_inherit);
+    check_failed_reads(rules_follow_move);
 }
 
 #define PEM(label) "-----BEGIN " label "-----\nAAAA\n-----END " label "-----\n"

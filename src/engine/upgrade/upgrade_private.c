@@ -376,7 +376,7 @@ static int convert(struct private_conversion *v)
 int upgrade_private_convert(struct profile *p, struct err *e)
 {
     static const char *const old_rows[] = {OLD_ENTRY, OLD_NESTED, OLD_DIRECTORY,
-                                           "folder sample ", "published from "};
+                                           "folder sample "};
     struct private_conversion v = {
         .db = profile_db(p), .places = map_new(), .holding = map_new()};
     const int rv = convert(&v);

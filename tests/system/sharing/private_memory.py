@@ -107,7 +107,7 @@ def damaged_held(lab: Lab, anna: Client, bob: Client) -> None:
 def damaged_source(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a b.raw', {'': '*.raw'})
     share(anna, top)
-    damage(anna, 'patterns /', 'patterns-at ')
+    damage(anna, 'patterns /', 'patterns-at ', 'published from ')
     other = Path(fill(lab.path('other'), {'c.raw': 5}))
     check(share(anna, other) == {'c.raw'}, 'an unrelated folder')
     copy = Path(shutil.copytree(top, lab.path('copy'), ignore=lambda *_: ['.p2pignore']))

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/state.h"
 #include "util/fd.h"
 #include "util/map.h"
@@ -68,23 +69,21 @@ const char *directories_inside(const struct rules *r, const char *absolute)
     return absolute[length] == '\0' ? "" : NULL;
 }
 
-bool directories_has_moved(const struct rules *r)
+bool directories_is_former(const struct rules *r, const char *absolute)
 {
-    return r->setup.previous != NULL && !rules_were_stored(r);
+    return r->former_top != NULL && mounts_is_below(absolute, r->former_top) &&
+           !mounts_is_below(absolute, r->top);
 }
 
-bool directories_is_near(struct rules *r, const char *absolute)
+bool directories_is_near(const struct rules *r, const char *absolute)
 {
-    bool is_near = directories_inside(r, absolute) != NULL;
+    bool is_near =
+        mounts_is_below(absolute, r->top) || directories_is_former(r, absolute);
 
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
-        is_near |= directories_inside(o->rules, absolute) != NULL;
+        is_near |= mounts_is_below(absolute, o->rules->top);
     }
-    if (is_near || rules_were_stored(r)) {
-        return is_near;
-    }
-    r->needs_previous = true;
-    return directories_has_moved(r);
+    return is_near;
 }
 
 /* The lookup is relative where it can be, because the absolute path may exceed

@@ -19,11 +19,10 @@ bool directories_is_new(const struct rules *r, const struct rules_directory *d);
 
 /* Returns an absolute path relative to the folder, or NULL if it is outside. */
 const char *directories_inside(const struct rules *r, const char *absolute);
-/* Whether the folder has a previous version, but no scan at this path. */
-bool directories_has_moved(const struct rules *r);
-/* Whether a path lies in this folder or an enclosing one. A folder that has
- * moved may have come from anywhere. */
-bool directories_is_near(struct rules *r, const char *absolute);
+/* Whether a path lies where the folder was before it moved. */
+bool directories_is_former(const struct rules *r, const char *absolute);
+/* Whether it lies there, in the folder, or in an enclosing one. */
+bool directories_is_near(const struct rules *r, const char *absolute);
 /* Returns an O_PATH descriptor of the directory, or -1. */
 int directories_open_at(const struct rules *r, const char *absolute);
 /* Returns false only if there is certainly no such directory. */

@@ -132,8 +132,7 @@ const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
     if (*h->owner == '\0') {
         return h->owner;
     }
-    if (is_foreign &&
-        (!directories_has_moved(r) || directories_exists(r, h->owner))) {
+    if (is_foreign && !directories_is_former(r, h->owner)) {
         return h->owner;
     }
     d = is_foreign ? NULL : load_owner(r, h->owner);

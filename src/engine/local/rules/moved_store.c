@@ -110,7 +110,7 @@ static void revise_absent(struct rules *r, const struct map *records)
     while ((record = map_next(records, &cursor, NULL, NULL)) != NULL) {
         const bool is_due = directories_inside(r, record->path) != NULL
                                 ? record->has_departed
-                                : directories_has_moved(r);
+                                : directories_is_former(r, record->path);
 
         if (is_due && !record->is_damaged) {
             revise(r, record);

@@ -303,6 +303,15 @@ void rules_set_place(struct profiledb *db, const char *group, const char *name,
 int rules_inherit(struct profiledb *db, const char *group, const char *name,
                   const char *top, struct err *e);
 
+/* Record that the user's item was published from `top`. Any thread. */
+void rules_note_original(struct profiledb *db, const char *group,
+                         const char *name, const char *top);
+
+/* If the item was last published from another path, tell the next scan of `top`
+ * about it. Returns 1 if it was, 0, or P2P_EIO. */
+int rules_follow_move(struct profiledb *db, const char *group, const char *name,
+                      const char *top, struct err *e);
+
 /* If `top` has no stored patterns, give it those of a directory from which it
  * was copied or moved, judging by the samples. Returns as rules_inherit(). */
 int rules_inherit_from_source(struct profiledb *db, const char *top,

@@ -86,7 +86,8 @@ enum finding_kind {
 struct rules {
     struct rules_setup setup;
     char *top;
-    int fd; /* of the top; or -1 */
+    char *former_top; /* see noted_former_top() */
+    int fd;           /* of the top; or -1 */
     bool obeys_nested;
     bool is_home; /* never set for an enclosing folder */
     enum lastignore_state state;

@@ -14,6 +14,7 @@
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/noted.h"
 #include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/private_records.h"
@@ -31,6 +32,7 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
 
     r->setup = *setup;
     r->top = mem_strdup(top);
+    r->former_top = noted_former_top(setup->db, top);
     r->fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
     /* Nested files are found through `fd`. A folder that is gone has none. */
     if (r->fd < 0 && errno != ENOENT && errno != ENOTDIR) {
@@ -109,6 +111,7 @@ void rules_free(struct rules *r)
     map_free(r->doubts, NULL);
     map_free(r->findings, free);
     fd_close(r->fd);
+    free(r->former_top);
     free(r->top);
     free(r);
 }

@@ -593,6 +593,8 @@ void sharing_adopt(struct sharecmd *s)
     if (s->manifest->is_directory && s->only == NULL) {
         rules_set_place(profile_db(s->core->profile), s->group, sharing_name(s),
                         s->path);
+        rules_note_original(profile_db(s->core->profile), s->group,
+                            sharing_name(s), s->path);
     }
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);

@@ -294,7 +294,7 @@ int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
     enum lastignore_state state;
-    int inherited;
+    int moved, inherited;
 
     if (!t->is_directory) {
         return 0;
@@ -308,12 +308,15 @@ int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
     if (state == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }
-    if (state == LASTIGNORE_PRESENT) {
-        return 0;
+    moved = rules_follow_move(scan->db, scan->group, scan->name, t->path, e);
+    if (moved < 0 || state == LASTIGNORE_PRESENT) {
+        return moved;
     }
     inherited = rules_inherit(scan->db, scan->group, scan->name, t->path, e);
     if (inherited != 0) {
         return inherited;
     }
-    return state == LASTIGNORE_NONE && last->is_directory && derive(scan, last);
+    return (state == LASTIGNORE_NONE && last->is_directory &&
+            derive(scan, last)) ||
+           moved == 1;
 }
