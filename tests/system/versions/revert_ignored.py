@@ -66,7 +66,10 @@ def present(lab: Lab, anna: Client, bob: Client) -> None:
 def in_the_way(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'directory', second=b'private\n/b/secret\n')
     fill(album.top, {'b/secret': 1})
-    album.revert('', '.p2pignore a b', 'not_reverted')
+    album.revert('', '.p2pignore a b', 'not_reverted kept_private')
+    album.publish()
+    check(not any('secret' in path for path in contents(anna, 'directory')),
+          'the next share still leaves out what the renamed directory had')
     fill(lab.path('file'), {'notes/old': 1})
     album = Album(anna, bob, 'file', second=b'private\nnotes\n')
     shutil.rmtree(album.top + '/notes')

@@ -53,7 +53,7 @@ bool directories_is_new(const struct rules *r, const struct rules_directory *d)
     if (d->parent == NULL) {
         return r->setup.previous == NULL && !rules_were_stored(r);
     }
-    return !state_is_published(r, d->path);
+    return !state_is_in_previous(r, d->path);
 }
 
 const char *directories_inside(const struct rules *r, const char *absolute)

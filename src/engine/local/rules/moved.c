@@ -10,7 +10,6 @@
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/moved_evidence.h"
 #include "engine/local/rules/moved_pattern.h"
-#include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
 #include "engine/local/rules/public_namesakes.h"
@@ -21,20 +20,9 @@
 
 /* ---- Loading ------------------------------------------------------------- */
 
-/* Whether a scan would have recorded what the top's patterns hide at `path`. */
-static bool was_scanned(struct rules *r, const char *path, const char *parent)
-{
-    const struct private_record *record =
-        map_get_text(r->records->present, parent);
-
-    return rules_were_stored(r) && (record == NULL || !record->is_damaged) &&
-           ignore_match(oldlines_new_patterns(r, r->root), path, true) !=
-               IGNORE_EXCLUDED;
-}
-
-/* A pattern that no scan has applied yet has hidden nothing that we know of.
- * If it spells out a path whose published directory has gone since, that path
- * counts as hidden. */
+/* An entry that was made after the last scan has no record. If a pattern spells
+ * out a path whose published directory has gone since, that path counts as
+ * hidden. */
 static void assume_hidden(struct rules *r, char *line)
 {
     char *path = line + (*line == '/'), *end = path + strlen(path);
@@ -55,8 +43,7 @@ static void assume_hidden(struct rules *r, char *line)
         return;
     }
     (void)map_put_text(r->doubts, parent->path, r->doubts);
-    if (state_is_published(r, parent->path) &&
-        !was_scanned(r, path, parent->absolute)) {
+    if (state_is_published(r, parent->path)) {
         h.name = path + parent->prefix;
         private_records_add(r->records, parent->absolute, &h);
     }
@@ -179,7 +166,7 @@ static bool match_damaged(struct rules *r, const char *path, bool is_directory,
     const struct private_record *own = map_get_text(
         r->records->present, directories_parent(r, path)->absolute);
 
-    if (own == NULL || !own->is_damaged || state_is_published(r, path) ||
+    if (own == NULL || !own->is_damaged || state_is_in_previous(r, path) ||
         strcmp(plain_last_name(path), IGNORE_FILE) == 0 ||
         patterns_name(r, path, is_directory)) {
         return false;

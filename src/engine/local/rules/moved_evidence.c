@@ -203,7 +203,7 @@ static bool has_public_content(struct rules *r, const struct private_entry *h,
     char *absolute = mem_join(h->record->path, h->name);
     const char *old_path = directories_inside(r, absolute);
     const bool may_be_own =
-        state_is_published(r, old_path != NULL ? old_path : path);
+        state_is_in_previous(r, old_path != NULL ? old_path : path);
 
     free(absolute);
     return !may_be_own && public_namesakes_has_content(r, path);
@@ -214,7 +214,7 @@ enum moved_evidence moved_evidence_find(struct rules *r,
                                         const char *path)
 {
     const struct rules_directory *d = directories_parent(r, path);
-    const bool is_published = state_is_published(r, path);
+    const bool is_published = state_is_in_previous(r, path);
     struct evidence c = {.r = r, .h = h, .record = h->record};
     bool fits;
 

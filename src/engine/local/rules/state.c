@@ -5,10 +5,24 @@
 
 #include "engine/local/rules/state.h"
 
+#include <string.h>
+
+#include "engine/local/selection/selection.h"
+
 bool state_is_published(const struct rules *r, const char *path)
 {
     return r->setup.is_published != NULL &&
            r->setup.is_published(r->setup.arg, path);
+}
+
+bool state_is_in_previous(const struct rules *r, const char *path)
+{
+    const struct manifest *m = r->setup.previous;
+
+    if (r->setup.is_published != NULL || m == NULL) {
+        return state_is_published(r, path);
+    }
+    return choice_find(m, path, strlen(path), &(size_t){0}) > 0;
 }
 
 /* P2P_EIO goes before other errors, since only it stops an update. */

@@ -8,5 +8,7 @@
 
 /* Whether the previous version has this path. */
 bool state_is_published(const struct rules *r, const char *path);
+/* The same, also for a caller that has given only the manifest. */
+bool state_is_in_previous(const struct rules *r, const char *path);
 
 #endif /* P2P_ENGINE_RULES_STATE_H */
