@@ -54,7 +54,7 @@ def opens_whole(lab, facts):
           'the tracker knows her other computer')
     # These answer after a whole scan.
     check(erin.do('changes home photos') == erin.do('changes home index') == [], 'no changes')
-    check(touched(before) == [], 'no file was read: %s' % touched(before))
+    check(touched(before) == [], 'no file was hashed: %s' % touched(before))
     erin.stop()
     # `versions` hashes the files if their loop device has another number than in the sample.
     for name in 'erin', 'laptop', 'frank', 'gina':

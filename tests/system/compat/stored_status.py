@@ -82,7 +82,7 @@ def story(archive):
                           for name in ('recipes', 'scans')))
         lab.server('tracker').start()
         cora, hana = (opens_whole(lab, facts, name) for name in ('cora', 'hana'))
-        check(touched(before) == [], 'no file was read: %s' % touched(before))
+        check(touched(before) == [], 'no file was hashed: %s' % touched(before))
         wait_for(lambda: any(row['name'] == 'slides' and row['seeders'] > 0
                              for row in hana.do('list_files family --fresh')),
                  "the tracker to count hana's copies")

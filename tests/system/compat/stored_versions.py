@@ -39,7 +39,7 @@ def nothing_is_hashed(lab, facts):
     alice.do('upload_file %s lab' % lab.path('files', 'album'))
     check(alice.do('changes lab diary.bin') == alice.do('changes lab season') == [], 'no changes')
     expect(alice, {'list_files lab': facts['alice']['list_files lab']})
-    check(touched(before) == [], 'no file was read: %s' % touched(before))
+    check(touched(before) == [], 'no file was hashed: %s' % touched(before))
     alice.do('verify lab diary.bin')
     wait_for(lambda: touched(before) == [lab.path('files', 'diary.bin')], 'a reading to show')
     alice.stop()

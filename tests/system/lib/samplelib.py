@@ -138,7 +138,8 @@ def stamps(*tops: str) -> dict:
 
 
 def touched(before: dict) -> list:
-    """The files that were read or replaced since stamps()."""
+    """The files that were read or replaced since stamps(). The look for a private key is not seen,
+    since it keeps the access time."""
     now = stamps(*{os.path.dirname(path) for path in before})
     return sorted(path for path in before if now.get(path) != before[path])
 

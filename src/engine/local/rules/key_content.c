@@ -7,6 +7,7 @@
 #include "engine/local/rules/rules.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -119,11 +120,24 @@ bool rules_is_key(const void *content, size_t size)
     return has_private_block(text) || is_passkey(text);
 }
 
+/* A new access time would be a write for each small file of a folder, and
+ * would make it look used. Only the file's owner can prevent that. */
+static int open_quietly(int directory, const char *path, struct stat *status)
+{
+    const int fd =
+        beneath_open_file(directory, path, O_RDONLY | O_NOATIME, status);
+
+    if (fd < 0 && errno == EPERM) {
+        return beneath_open_file(directory, path, O_RDONLY, status);
+    }
+    return fd;
+}
+
 bool rules_holds_key(int directory, const char *path)
 {
     char head[HEAD_MAX];
     struct stat status;
-    const int fd = beneath_open_file(directory, path, O_RDONLY, &status);
+    const int fd = open_quietly(directory, path, &status);
     const bool is_small = fd >= 0 && status.st_size <= RULES_KEY_FILE_MAX;
     const ssize_t size = is_small ? pread(fd, head, sizeof head, 0) : 0;
     const bool holds = size > 0 && rules_is_key(head, (size_t)size);
