@@ -363,8 +363,9 @@ class Play:
         self.ask(self.alice, 'remove ITEM --delete')
 
     def remove_together(self) -> None:
-        """The seed decides whose engine does not run."""
-        stopped = [[], [self.bob], [self.alice], [self.alice, self.bob]][self.seed // 3 % 4]
+        """The seed decides whose engine does not run. Bob's copy may have been adopted, so he
+        needs --delete too."""
+        stopped = [[], [self.alice, self.bob], [self.bob], [self.alice]][self.seed // 3 % 4]
         self.save(self.alice, ['last.jpg'])
         self.share()
         self.get()
@@ -372,14 +373,18 @@ class Play:
         self.removed_by_all = self.alice.version
         for computer in stopped:
             stop(computer.client)
-        shells = [self.alice.start_in_shell('remove', 'club', self.item, '--delete'),
-                  self.bob.start_in_shell('remove', 'club', self.item)]
-        for computer, shell in zip((self.alice, self.bob), shells):
+        shells = {}
+        for computer in sorted([self.alice, self.bob], key=lambda one: one not in stopped):
+            shell = computer.start_in_shell('remove', 'club', self.item, '--delete')
+            shells[computer] = shell
+            if computer in stopped and len(stopped) == 1 and self.seed % 2 == 0:
+                shell.wait(PATIENCE)  # otherwise the running engine is always the quicker one
+        for computer, shell in shells.items():
             self.steps.append('%s$ remove, at the same time, %s an engine: %s' % (
                 computer.client.name, 'without' if computer in stopped else 'with',
                 shell.communicate(timeout=PATIENCE)[0].strip()))
         start([computer.client for computer in stopped])
-        if any(shell.returncode != 0 for shell in shells):
+        if any(shell.returncode != 0 for shell in shells.values()):
             raise Failure('remove fails')
         self.counts['joint removals %s engines' % ('without' if stopped else 'with')] += 1
 
@@ -398,7 +403,7 @@ class Play:
         lost = set(self.removed_by_all.items())
         for computer in self.alice, self.bob:
             self.ask(computer, 'restore %s %s' % (computer.top, computer.restored))
-            lost -= read_files(computer.restored).items()
+            lost -= read_files(computer.restored).items() | read_files(computer.top).items()
         if lost:
             self.find(LOST, 'nobody can restore %s' % sorted(path for path, _ in lost))
 
