@@ -138,6 +138,21 @@ def moved_out(lab: Lab, anna: Client, bob: Client) -> None:
         check(not leaked, 'published: %s' % sorted(leaked))
 
 
+def copied_slowly(lab: Lab, anna: Client, bob: Client) -> None:
+    """The busy file is held back as the copy of an ignored one, and its pattern comes last."""
+    top, copy = watch(lab, anna, 'top'), SlowCopy()
+    for name, text in ALBUMS[1].items():
+        write(top / 'party' / name, text)
+    wait_listed(anna, 'top', 'party/a')
+    copy.switch_to([write(top / 'copy/1.secret', '1')])
+    for name in 'a', 'day/b', 'new.secret':
+        write(top / 'copy' / name, ALBUMS[1].get(name, 'never scanned'))
+    leaked = set.union(*(next_version(anna, top) for _ in range(3)))
+    write(top / 'copy/.p2pignore', ALBUMS[1]['.p2pignore'])
+    copy.stop()
+    check(not leaked or copy.longest_pause > SAFE_PAUSE, 'published: %s' % sorted(leaked))
+
+
 def shared_by_hand(lab: Lab, anna: Client, bob: Client) -> None:
     top = watch(lab, anna, 'top')
     for name, text in ALBUMS[0].items():
@@ -183,4 +198,4 @@ def never_quiet(lab: Lab, anna: Client, bob: Client) -> None:
     copy.stop()
 
 
-run(lambda: run_parts(moved_in, moved_out, shared_by_hand, never_quiet))
+run(lambda: run_parts(moved_in, moved_out, copied_slowly, shared_by_hand, never_quiet))

@@ -81,6 +81,10 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
     in_top.path = path = mem_join(s->path, x->path);
     cause = rules_ask(s->rules, &in_top);
     free(path);
+    /* A copied directory's .p2pignore may come after such an entry. */
+    if (cause == LEFTOUT_MOVED_PRIVATE && s->goal == FIND_ANY_CHANGE) {
+        return LEFTOUT_NONE;
+    }
     return cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_FROZEN ? LEFTOUT_NONE
                                                                  : cause;
 }
@@ -122,7 +126,15 @@ static bool find(struct entry_search *s, enum search_goal goal)
     return fd >= 0 ? treewalk_run(&s->walk, fd) != 0 : goal == FIND_FILE;
 }
 
-/* Whether an event has named something below s->path that is not private. */
+static bool is_ignored(struct rules *rules, const char *path)
+{
+    const enum leftout_cause cause =
+        rules_ask_private(rules, path, false, false);
+
+    return rules_is_private(cause) && cause != LEFTOUT_MOVED_PRIVATE;
+}
+
+/* Whether an event has named something below s->path that is not ignored. */
 static bool is_restless(const struct entry_search *s)
 {
     struct watch_filter *f = s->filter;
@@ -136,9 +148,7 @@ static bool is_restless(const struct entry_search *s)
     while (map_next(f->recent, &cursor, &key, &size) != NULL) {
         char *path = mem_strndup(key, size);
 
-        if (size > 0 && *path != '/' &&
-            !rules_is_private(
-                rules_ask_private(s->rules, path, false, false))) {
+        if (size > 0 && *path != '/' && !is_ignored(s->rules, path)) {
             tree_collect_directories(f->restless, path);
         }
         free(path);
