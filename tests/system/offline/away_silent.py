@@ -45,6 +45,10 @@ def copies(bob: Member, carol: Member, dave: Member) -> None:
     check(reply['error']['code'] == 'no_tracker' and
           sorted(row['user'] for row in reply['result']) == everybody,
           'copies fails, and lists those who are reached')
+    dave.do('remove lab late.bin')
+    check([row['retention'] for row in dave.do('trash')] == ['expires'],
+          'a member confirms a removed copy')
+    dave.do('undo')
 
 
 def kept(bob: Member, carol: Member, dave: Member) -> None:

@@ -285,6 +285,24 @@ def last_copy_on_full_disk(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 @mounts
+def unplugged(lab: Lab, anna: Client, bob: Client) -> None:
+    stick = lab.path('stick')
+    os.mkdir(stick)
+    Album(lab, anna)
+    with small_disk(lab.path('medium'), '24m') as disk:
+        check(works('mount', '--bind', disk, stick), 'the disk is plugged in')
+        copy = get(bob, stick + '/')
+        whole = tree(copy)
+        remove(bob)
+        check(works('umount', '-l', stick), 'the disk is unplugged')
+        check('plug' in bob.refused('undo', 'not_found'), 'undo needs the disk of its bin')
+        check(works('mount', '--bind', disk, stick), 'the disk is back')
+        bob.do('undo')
+        check(tree(copy) == whole, 'then undo restores the files')
+        works('umount', '-l', stick)
+
+
+@mounts
 def full_profile(lab: Lab, anna: Client, _: Client) -> None:
     with small_disk(lab.path('cora'), '32m') as disk:
         cora = lab.member('cora', 'club', anna)
@@ -312,7 +330,7 @@ def main() -> None:
     try_namespace()
     run_parts(last_version, freed_now, confirmed, listed_only, interrupted_question, without_engine)
     run_parts(unpublished_edits, edited_last_copy, over_max, full_disk, last_copy_on_full_disk,
-              full_profile)
+              unplugged, full_profile)
 
 
 run(main)
