@@ -13,6 +13,7 @@
 #include "msgq/leftout.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
+#include "wire/ignore_lines.h"
 
 /* The rules and examples of gitignore(5). */
 static void ignore_match_as_git(void **state)
@@ -242,10 +243,54 @@ static void ignore_line_for_names_its_path(void **state)
     }
 }
 
+static bool excludes(const char *text, const char *path)
+{
+    struct ignore *g = ignore_parse(text);
+    const bool result = ignore_match(g, path, false) == IGNORE_EXCLUDED;
+
+    ignore_free(g);
+    return result;
+}
+
+enum { LINE_CHOICES = 5, TEXTS = LINE_CHOICES * LINE_CHOICES * LINE_CHOICES };
+
+static char *numbered_text(int number)
+{
+    static const char *const lines[LINE_CHOICES] = {"", "a*", "*b", "!a*",
+                                                    "!ab"};
+
+    return mem_printf("%s\n%s\n%s", lines[number % LINE_CHOICES],
+                      lines[number / LINE_CHOICES % LINE_CHOICES],
+                      lines[number / LINE_CHOICES / LINE_CHOICES]);
+}
+
+static void ignore_lines_uncovered_loses_no_exclusion(void **state)
+{
+    static const char *const paths[] = {"a", "b", "ab", "axb"};
+
+    (void)state;
+    for (int pair = 0; pair < TEXTS * TEXTS; pair++) {
+        char *text = numbered_text(pair / TEXTS);
+        char *other = numbered_text(pair % TEXTS);
+        char *rest = ignore_lines_uncovered(text, other);
+
+        for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+            assert_true(excludes(other, paths[i]) ||
+                        excludes(rest, paths[i]) == excludes(text, paths[i]));
+            assert_true(excludes(text, paths[i]) || !excludes(rest, paths[i]));
+        }
+        assert_true(strcmp(text, other) != 0 || *rest == '\0');
+        free(rest);
+        free(other);
+        free(text);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ignore_match_as_git),
+        cmocka_unit_test(ignore_lines_uncovered_loses_no_exclusion),
         cmocka_unit_test(ignore_match_other_spellings),
         cmocka_unit_test(ignore_find_folds_only_exclusions),
         cmocka_unit_test(ignore_line_for_names_its_path),

@@ -238,7 +238,7 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
     share(anna, copy_visible(desk.top, lab.path('disk', 'docs')), '--replace')
     wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
     lap.take()
-    check('.p2pignore' not in lap.read() and share(lap.client, lap.top) == HELD,
+    check('.p2pignore' not in lap.read() and not share(lap.client, lap.top)[0],
           'a version that lacks .p2pignore leaves its patterns behind')
     lap.publish(**{'.p2pignore': 'private/\n', 'c.raw': 'no longer excluded'})
     wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
@@ -257,13 +257,13 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
     share(lap.client, lap.top)
     wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
     desk.take()
-    check(share(anna, desk.top) == HELD, 'a deletion elsewhere publishes nothing here')
-    newest = lap.publish(**{'b.raw': 'public'})
+    check(not share(anna, desk.top)[0], 'a deletion elsewhere publishes nothing here')
+    lap.write(**{'.p2pignore': '!b.raw\n', 'b.raw': 'public'})
+    newest = lap.publish()
     wait_for(lambda: version(anna, 'docs') == newest, 'the version')
-    check('an empty .p2pignore' in anna.refused('download_file club docs', 'invalid'),
-          'a file that they would withdraw again is refused')
-    desk.write(**{'.p2pignore': ''})
     desk.take()
+    check(not share(anna, desk.top)[0] and 'b.raw' in contents(anna, 'docs'),
+          'and withdraws no file that arrives')
     top = make_album(lab, 'album')
     share(anna, top)
     check(share(lap.client, copy_visible(top, lab.path('lap', 'album')), '--replace') == HELD,

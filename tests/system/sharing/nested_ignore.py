@@ -154,7 +154,7 @@ def reverted(lab: Lab, anna: Client, bob: Client) -> None:
               and published(anna) == PUBLIC, 'the patterns and the private file stay')
     (top / NESTED).write_bytes(CIPHERTEXT)
     answer = anna.ask('revert club top ' + versions[1])
-    check('kept_private' in answer['warnings'] and published(anna) == PUBLIC
+    check('replaced_patterns' in answer['warnings'] and published(anna) == PUBLIC
           and (top / NESTED).read_text() == '*.raw\n', 'older patterns expose nothing')
 
 
@@ -180,10 +180,9 @@ def moved_away(lab: Lab, anna: Client, bob: Client) -> None:
     (lap.top / 'album').rename(lap.top / 'trip')
     lap.publish(**{'gone/.p2pignore': None, 'idle/.p2pignore': None})
     desk.take()
-    check(desk.read() == {**lap.read(), **private, NESTED: PATTERNS, 'gone/.p2pignore': '*.raw'},
-          'only the patterns that exclude a file stay')
+    check(desk.read() == {**lap.read(), **private}, 'the private files stay, without patterns')
     desk.publish()
-    check(not set(private) & set(contents(anna, 'docs')), 'so those files stay private')
+    check(not set(private) & set(contents(anna, 'docs')), 'and are still private')
 
 
 def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:

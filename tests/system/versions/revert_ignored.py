@@ -59,7 +59,7 @@ def present(lab: Lab, anna: Client, bob: Client) -> None:
         album.revert(options, '.p2pignore b', '' if 'only' in options else 'not_reverted')
         check(before.items() < tree(album.top).items(), 'an unpublished edit of it counts too')
     album = Album(anna, bob, 'named')
-    album.revert('--only .p2pignore', '.p2pignore a', 'kept_private')
+    album.revert('--only .p2pignore', '.p2pignore a', 'replaced_patterns')
     check(album.patterns.read_bytes() == b'*.xmp\n', '--only reverts the file itself')
 
 
@@ -102,7 +102,7 @@ def doubtful(lab: Lab, anna: Client, bob: Client) -> None:
     album.revert('', '.p2pignore a b', 'kept_private')
     album = Album(anna, bob, 'named')
     album.patterns.unlink()
-    album.revert('--only .p2pignore', '.p2pignore a', 'kept_private')
+    album.revert('--only .p2pignore', '.p2pignore a', 'replaced_patterns')
     album = Album(anna, bob, 'prose')
     album.patterns.write_bytes(b'private\nLetter to my lawyer.pdf')
     fill(album.top, {'Letter to my lawyer.pdf': 1, 'new': 2})

@@ -20,6 +20,7 @@
 #include "engine/local/rules/outers.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
 #include "engine/local/rules/state.h"
@@ -38,6 +39,19 @@ static bool is_required(const struct rules *r, const char *path)
 
 /* ---- Privacy ------------------------------------------------------------- */
 
+static bool is_private(const struct rules_match *m)
+{
+    return m->ignored != PRIVACY_NONE || m->is_secret || m->is_moved;
+}
+
+/* Whether an entry that is private only on this computer came from another. */
+static bool has_arrived(struct rules *r, const char *path,
+                        const struct rules_match *m)
+{
+    return m->replaced != NULL && m->ignored != PRIVACY_FIRM &&
+           arrived_files_has(r, &m->replaced->source, path);
+}
+
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
 static struct rules_match match_entry(struct rules *r, const char *path,
@@ -51,10 +65,12 @@ static void match_main_file(struct rules *r, const char *path,
     char *main_path = sidecar_main_file(r->fd, path);
 
     if (main_path != NULL && !patterns_name(r, path, false)) {
-        const bool is_included = m->is_included;
+        const struct rules_match own = *m;
 
         *m = match_entry(r, main_path, false);
-        m->is_included = is_included;
+        m->is_wanted = own.is_wanted;
+        m->is_included = own.is_included;
+        m->replaced = m->replaced != NULL ? m->replaced : own.replaced;
         if (m->ignored == PRIVACY_FIRM && !state_is_published(r, main_path)) {
             m->ignored = PRIVACY_SPARING;
         }
@@ -72,9 +88,17 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     if (m.ignored != PRIVACY_FIRM) {
         own = lines_match(r, path, is_directory);
     }
+    m.is_wanted = own.is_wanted;
     if (r->outers != NULL && own.ignored == PRIVACY_NONE && !own.is_included) {
+        const struct rules_match inner = own;
+
         own = outers_match(r, path, is_directory);
-        own.is_traversed = own.is_traversed && !state_is_published(r, path);
+        own.is_traversed = inner.is_traversed ||
+                           (own.is_traversed && !state_is_published(r, path));
+        own.replaced = inner.replaced != NULL ? inner.replaced : own.replaced;
+    }
+    if (!is_private(&m)) {
+        m.replaced = own.replaced;
     }
     m.is_listed |= own.is_listed;
     m.is_uncertain |= own.is_uncertain;
@@ -112,7 +136,7 @@ static struct rules_match match_directory(struct rules *r,
     if (!d->has_match) {
         d->match = match_entry(r, d->path, true);
         d->match.is_in_junk |= ignore_is_litter_path(d->path);
-        d->match.is_in_junk &= !d->match.is_included;
+        d->match.is_in_junk &= !d->match.is_wanted;
         d->has_match = true;
     }
     return d->match;
@@ -137,6 +161,9 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
                             .is_uncertain = m->is_uncertain && !m->is_listed,
                             .is_moved = m->is_moved};
 
+    if (is_private(m) && has_arrived(r, path, m)) {
+        f = (struct rules_facts){.is_directory = is_directory};
+    }
     if (r->setup.never_freezes) {
         patterns_check_last_texts(r, parent);
     }
@@ -157,7 +184,7 @@ static struct rules_facts examine(struct rules *r, const char *path,
 
     plain_examine_name(path, &f);
     f.is_junk |= m->is_in_junk;
-    f.is_junk &= !r->setup.keeps_litter && !m->is_included;
+    f.is_junk &= !r->setup.keeps_litter && !m->is_wanted;
     f.is_required = is_required(r, path);
     f.is_download = downloads_has(&r->downloads, path, plain_last_name(path));
     f.is_hidden = r->setup.hidden != HIDDEN_ALL &&
@@ -182,9 +209,8 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
         (void)map_put_text(r->doubts, path, r->doubts);
     }
     f->is_published = state_is_published(r, path);
-    if (if_new == LEFTOUT_TEMPORARY && !f->is_published &&
-        s->has_moved != NULL) {
-        f->is_hidden = !s->has_moved(s->arg, path);
+    if (if_new == LEFTOUT_TEMPORARY && !f->is_published) {
+        f->is_hidden = !state_has_moved(r, path);
     }
     return rules_judge(f);
 }
@@ -196,7 +222,8 @@ bool rules_need_previous(const struct rules *r)
     char *path = NULL;
 
     while (!needs && rules_rows_next(r->doubts, &cursor, &path) != NULL) {
-        needs = state_is_published(r, path);
+        needs = state_is_published(r, path) ||
+                (r->has_replaced && state_has_moved(r, path));
     }
     free(path);
     return needs;
@@ -298,29 +325,36 @@ enum leftout_cause rules_ask_outward(struct rules *r, const char *path)
 
 /* Source trees have keys for their tests, so unlike other secrets, a key is
  * included by a wildcard too. */
-static bool includes_key(struct rules *r, const char *path)
+static struct rules_match match_key(struct rules *r, const char *path)
 {
-    bool includes = lines_match(r, path, false).is_included;
+    struct rules_match m = lines_match(r, path, false);
 
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
         char *outer_path = mem_join(o->inside, path);
+        const struct rules_match outer =
+            lines_match(o->rules, outer_path, false);
 
-        includes |= lines_match(o->rules, outer_path, false).is_included;
+        m.is_wanted |= outer.is_wanted;
+        m.is_included |= outer.is_included;
+        m.replaced = m.replaced != NULL ? m.replaced : outer.replaced;
         free(outer_path);
     }
-    return includes;
+    return (struct rules_match){.is_secret =
+                                    !m.is_included &&
+                                    !(m.is_wanted && has_arrived(r, path, &m)),
+                                .length = strlen(path),
+                                .replaced = m.replaced};
 }
 
 enum leftout_cause rules_ask_key(struct rules *r, const char *path)
 {
-    struct rules_facts f = {.is_secret = !includes_key(r, path),
+    const struct rules_match m = match_key(r, path);
+    struct rules_facts f = {.is_secret = m.is_secret,
                             .is_required = is_required(r, path)};
     const enum leftout_cause cause = decide(r, path, &f);
 
     key_files_add(r, path);
-    findings_add(
-        r, path, cause,
-        &(struct rules_match){.is_secret = true, .length = strlen(path)});
+    findings_add(r, path, cause, &m);
     return cause;
 }
 
@@ -353,7 +387,7 @@ enum leftout_cause rules_ask_private(struct rules *r, const char *path,
 
     f.is_published = is_published;
     if (may_be_key && rules_judge(&f) == LEFTOUT_NONE) {
-        f.is_secret = key_files_match(r, path) && !includes_key(r, path);
+        f.is_secret = key_files_match(r, path) && match_key(r, path).is_secret;
     }
     return rules_judge(&f);
 }

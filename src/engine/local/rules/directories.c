@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/local/disk/mounts.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/state.h"
 #include "util/fd.h"
 #include "util/map.h"
@@ -122,6 +123,7 @@ static void directory_free(void *directory)
 {
     struct rules_directory *d = directory;
 
+    replaced_lines_free(d->replaced);
     ignore_free(d->new_patterns);
     ignore_free(d->patterns);
     free(d->old_lines);

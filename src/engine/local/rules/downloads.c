@@ -175,6 +175,18 @@ static void add_with_directories(struct map *set, const char *path)
     }
 }
 
+void downloads_collect_paths(const struct item_record *r, struct map *set)
+{
+    const struct manifest *m = r->manifest;
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        add_with_directories(set, layout_file(r->layout, m, i));
+    }
+    for (size_t i = 0; i < m->extra_count; i++) {
+        add_with_directories(set, layout_extra(r->layout, m, i));
+    }
+}
+
 static bool folder_has(const struct downloads *x, struct downloaded_folder *f,
                        const char *path)
 {
@@ -182,15 +194,8 @@ static bool folder_has(const struct downloads *x, struct downloaded_folder *f,
 
     if (!f->is_loaded && x->db != NULL &&
         item_load(x->db, f->key, &r, NULL) == 0) {
-        const struct manifest *m = r->manifest;
-
         f->paths = map_new();
-        for (size_t i = 0; i < m->file_count; i++) {
-            add_with_directories(f->paths, layout_file(r->layout, m, i));
-        }
-        for (size_t i = 0; i < m->extra_count; i++) {
-            add_with_directories(f->paths, layout_extra(r->layout, m, i));
-        }
+        downloads_collect_paths(r, f->paths);
         item_record_free(r);
     }
     f->is_loaded = true;

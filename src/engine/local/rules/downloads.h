@@ -17,4 +17,7 @@ void downloads_close(struct downloads *x);
 bool downloads_has(const struct downloads *x, const char *path,
                    const char *name);
 
+/* Add the local paths of a folder's entries and directories to `set`. */
+void downloads_collect_paths(const struct item_record *r, struct map *set);
+
 #endif /* P2P_ENGINE_RULES_DOWNLOADS_H */

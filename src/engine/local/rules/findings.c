@@ -37,6 +37,7 @@ static const struct {
     [FINDING_MOVED] = {"moved_private", false, true},
     [FINDING_LOST_PATTERNS] = {"lost_patterns", false, true},
     [FINDING_NOT_SEEDED] = {"not_seeded", true, false},
+    [FINDING_REPLACED_PATTERNS] = {"replaced_patterns", false, true},
 };
 
 _Static_assert((int)FINDING_KINDS <= (int)LEFTOUT_ADVICE_MAX,
@@ -149,6 +150,12 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
             _("%s has lost its .p2pignore, so the last patterns still "
               "keep files private. An empty .p2pignore ends them."),
             w->path);
+    case FINDING_REPLACED_PATTERNS:
+        return mem_printf(
+            _("What you have put at %s stays private, since the .p2pignore "
+              "that allows it was not edited here. To publish it, add the line "
+              "'!%s' to %s."),
+            w->path, w->line, w->file);
     case FINDING_NOT_SEEDED:
     case FINDING_KINDS:
     default:
@@ -184,7 +191,8 @@ static void add(struct rules *r, enum finding_kind kind, const char *path,
     key = mem_printf("%s %.*s", kinds[kind].word, (int)length, path);
     if (map_get_text(r->findings, key) == NULL) {
         const bool is_about_line =
-            kind == FINDING_STILL_PUBLISHED && m->by != NULL;
+            m->by != NULL && (kind == FINDING_STILL_PUBLISHED ||
+                              kind == FINDING_REPLACED_PATTERNS);
         const bool gives_line =
             kind != FINDING_FROZEN && kind != FINDING_LOST_PATTERNS;
         const struct rules_directory *to_edit = is_about_line ? m->by : r->root;
@@ -192,7 +200,7 @@ static void add(struct rules *r, enum finding_kind kind, const char *path,
             words_of(r, strchr(key, ' ') + 1, to_edit);
         char *message = describe(kind, &w, m);
 
-        if (gives_line && to_edit->is_remembered) {
+        if (gives_line && to_edit->is_remembered && *to_edit->text != '\0') {
             message = warn_of_lost_file(message);
         }
         r->finding_counts[kind]++;
@@ -220,6 +228,9 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
         add(r, FINDING_REPLACED_BY_LINK, path, strlen(path), m);
     } else if (cause == LEFTOUT_MOVED_PRIVATE) {
         add(r, FINDING_MOVED, path, m->length, m);
+    } else if (rules_is_private(cause) && m->replaced != NULL &&
+               m->ignored != PRIVACY_FIRM) {
+        add(r, FINDING_REPLACED_PATTERNS, path, m->length, m);
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
                m->by->is_remembered) {
         add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);

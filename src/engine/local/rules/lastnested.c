@@ -153,10 +153,21 @@ static bool has_departed(const struct last_patterns *row)
     return strstr(row->key, "//") != NULL;
 }
 
-/* While the original has its file, leaving it out of a copy is a choice. */
-static bool is_source(const struct rules *r, const struct rules_directory *d,
-                      const struct last_patterns *row)
+static size_t path_length(const struct last_patterns *row)
 {
+    return has_departed(row) ? (size_t)(strstr(row->key, "//") - row->key)
+                             : strlen(row->key);
+}
+
+/* Only the paths in `among` count. If that is NULL, the source must have lost
+ * its file: while it has one, leaving it out of a copy is a choice. */
+static bool is_source(const struct rules *r, const struct rules_directory *d,
+                      const struct last_patterns *row, const struct map *among)
+{
+    if (among != NULL) {
+        return map_get(among, row->key, path_length(row)) != NULL &&
+               resembles(r, d, row);
+    }
     return resembles(r, d, row) &&
            (has_departed(row) || !fd_exists_in(row->key, IGNORE_FILE));
 }
@@ -164,7 +175,8 @@ static bool is_source(const struct rules *r, const struct rules_directory *d,
 /* Returns the row of the directory that `d` was moved or copied from, or NULL.
  * The row of a present path wins, because it is the newest. */
 static const struct last_patterns *find_source(const struct rules *r,
-                                               const struct rules_directory *d)
+                                               const struct rules_directory *d,
+                                               const struct map *among)
 {
     DIR *list = map_count(r->nested_names) > 0 ? opendir(d->absolute) : NULL;
     const struct last_patterns *found = NULL;
@@ -176,13 +188,23 @@ static const struct last_patterns *find_source(const struct rules *r,
 
         for (; u != NULL && (found == NULL || has_departed(found));
              u = u->next) {
-            found = is_source(r, d, u->row) ? u->row : found;
+            found = is_source(r, d, u->row, among) ? u->row : found;
         }
     }
     if (list != NULL) {
         closedir(list);
     }
     return found;
+}
+
+char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
+                             const struct map *among)
+{
+    const struct last_patterns *row;
+
+    (void)load_rows(r);
+    row = find_source(r, d, among);
+    return row != NULL ? mem_strndup(row->key, path_length(row)) : NULL;
 }
 
 const char *lastnested_recall(struct rules *r, const struct rules_directory *d)
@@ -196,7 +218,7 @@ const char *lastnested_recall(struct rules *r, const struct rules_directory *d)
         row = NULL;
     }
     if (row == NULL && (is_new || !rules_were_stored(r))) {
-        row = find_source(r, d);
+        row = find_source(r, d, NULL);
         r->needs_previous |= row != NULL;
     }
     return row != NULL ? row->text : NULL;
@@ -219,10 +241,10 @@ static void store(struct profiledb *db, char *key, const char *text,
     free(key);
 }
 
-void lastnested_store_text(struct profiledb *db, const char *path,
-                           const char *text)
+void lastnested_store_text_of(struct profiledb *db, const char *path,
+                              const char *text, const char *files)
 {
-    const int dir = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const int dir = open(files, O_PATH | O_DIRECTORY | O_CLOEXEC);
     struct buf sample;
 
     buf_init(&sample, PACK_MAX);
@@ -230,6 +252,12 @@ void lastnested_store_text(struct profiledb *db, const char *path,
     store(db, mem_printf(KEY_PREFIX "%s", path), text, &sample);
     buf_close(&sample);
     fd_close(dir);
+}
+
+void lastnested_store_text(struct profiledb *db, const char *path,
+                           const char *text)
+{
+    lastnested_store_text_of(db, path, text, path);
 }
 
 /* Keep the row of a directory that has left its path, since it may come back
@@ -246,21 +274,22 @@ static void store_departed(const struct rules *r,
     metarow_set(r->setup.db, mem_printf(KEY_PREFIX "%s", row->key), NULL);
 }
 
-static void store_directory(struct rules *r, const struct rules_directory *d,
-                            bool is_search)
+void lastnested_store_directory(struct rules *r,
+                                const struct rules_directory *d, bool is_search)
 {
-    const struct last_patterns *old = map_get_text(r->nested, d->absolute);
+    const char *text = d->text != NULL ? d->text : "";
+    const struct last_patterns *old = map_get_text(load_rows(r), d->absolute);
     const int dir = directories_open_at(r, d->absolute);
     const bool is_sampled = old != NULL && buf_length(&old->sample) > 0;
 
     /* Until a search has used the old sample, it is the only evidence. */
     if (is_sampled && (!is_search || sample_is_current(dir, &old->sample))) {
-        if (!text_equal(old->text, d->text)) {
-            store(r->setup.db, mem_printf(KEY_PREFIX "%s", d->absolute),
-                  d->text, &old->sample);
+        if (!text_equal(old->text, text)) {
+            store(r->setup.db, mem_printf(KEY_PREFIX "%s", d->absolute), text,
+                  &old->sample);
         }
     } else if (dir >= 0) {
-        lastnested_store_text(r->setup.db, d->absolute, d->text);
+        lastnested_store_text(r->setup.db, d->absolute, text);
     }
     fd_close(dir);
 }
@@ -294,8 +323,8 @@ void lastnested_store(struct rules *r, bool is_search)
     }
     for (cursor = 0;
          (d = map_next(r->directories, &cursor, NULL, NULL)) != NULL;) {
-        if (d->text != NULL) {
-            store_directory(r, d, is_search);
+        if (d->text != NULL || d->replaced != NULL) {
+            lastnested_store_directory(r, d, is_search);
         }
     }
 }

@@ -13,6 +13,11 @@ void lastnested_close(struct rules *r);
  * or ROW_UNKNOWN. */
 const char *lastnested_recall(struct rules *r, const struct rules_directory *d);
 
+/* Returns the path, among the keys of `among`, from which `d` was moved or
+ * copied; or NULL. free(). */
+char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
+                             const struct map *among);
+
 /* Whether `d` has most of the files that the directory at `path` had. */
 bool lastnested_resembles(struct rules *r, const char *path,
                           const struct rules_directory *d);
@@ -22,8 +27,15 @@ bool lastnested_is_in_place(struct rules *r, const char *path);
 /* Store the patterns that a walk has met. `is_search` is as in moved_store().
  */
 void lastnested_store(struct rules *r, bool is_search);
+/* The same for one directory. */
+void lastnested_store_directory(struct rules *r,
+                                const struct rules_directory *d,
+                                bool is_search);
 /* Store `text` for a directory, with a sample of its present files. */
 void lastnested_store_text(struct profiledb *db, const char *path,
                            const char *text);
+/* The same for a directory whose files lie in `files` for now. */
+void lastnested_store_text_of(struct profiledb *db, const char *path,
+                              const char *text, const char *files);
 
 #endif /* P2P_ENGINE_RULES_LASTNESTED_H */

@@ -11,6 +11,8 @@
 #include "engine/local/rules/moved.h"
 #include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
+#include "engine/local/rules/replaced_lines.h"
+#include "engine/local/rules/state.h"
 #include "wire/ignore.h"
 
 /* How firmly the patterns of `d` exclude the entry at `inside` below it. No
@@ -29,6 +31,42 @@ static enum rules_privacy weigh(struct rules *r, struct rules_directory *d,
     return hit.verdict == IGNORE_EXCLUDED && !hit.is_uncertain
                ? PRIVACY_FIRM
                : PRIVACY_SPARING;
+}
+
+/* A '!' line of `d` matches the entry. */
+static void include(const struct rules_directory *d, const char *inside,
+                    bool is_directory, struct rules_match *m)
+{
+    m->is_wanted = true;
+    if (d->replaced == NULL || ignore_match(d->replaced->own, inside,
+                                            is_directory) != IGNORE_NO_MATCH) {
+        m->is_included = true;
+    } else {
+        m->replaced = d->replaced;
+    }
+}
+
+/* Match the lines that updates have removed. They withdraw nothing. */
+static void match_removed(struct rules *r, const char *path, bool is_directory,
+                          struct rules_match *m)
+{
+    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
+         d = d->parent) {
+        const struct ignore_hit hit =
+            replaced_lines_find(d, path + d->prefix, is_directory);
+
+        if (hit.verdict != IGNORE_EXCLUDED) {
+            continue;
+        }
+        m->ignored = PRIVACY_SPARING;
+        m->by = d;
+        m->length = strlen(path);
+        m->replaced = d->replaced;
+        if (!state_is_published(r, path)) {
+            moved_remember(r, d, path, is_directory, &hit);
+        }
+        return;
+    }
 }
 
 /* A '!' never undoes the exclusion of another file. */
@@ -57,9 +95,15 @@ struct rules_match lines_match(struct rules *r, const char *path,
             m.by = d;
             m.length = strlen(path);
         }
-        m.is_included |=
-            hit.verdict == IGNORE_INCLUDED || hit.verdict == IGNORE_TRAVERSED;
+        if (hit.verdict == IGNORE_INCLUDED || hit.verdict == IGNORE_TRAVERSED) {
+            include(d, inside, is_directory, &m);
+        }
         m.is_traversed |= hit.verdict == IGNORE_TRAVERSED;
+    }
+    if (m.ignored != PRIVACY_NONE) {
+        m.replaced = NULL;
+    } else if (r->has_replaced && r->setup.emptied == NULL) {
+        match_removed(r, path, is_directory, &m);
     }
     return m;
 }

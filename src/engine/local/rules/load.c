@@ -9,6 +9,7 @@
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/moved_store.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/ruleset.h"
 #include "engine/local/rules/secrets.h"
 #include "engine/local/store/unpublished.h"
@@ -50,5 +51,6 @@ void rules_store_patterns(struct rules *r, bool is_whole)
     if (sees_files) {
         moved_store(r, is_search);
     }
+    replaced_lines_store_moved(r);
     lastnested_store(r, is_search);
 }

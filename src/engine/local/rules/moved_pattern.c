@@ -8,6 +8,7 @@
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/patterns.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/ruleset.h"
 #include "util/map.h"
 #include "wire/ignore.h"
@@ -16,10 +17,13 @@
 static const char *find_line(const struct rules_directory *d,
                              const struct private_entry *h)
 {
+    const bool is_directory = h->type != PRIVATE_FILE;
     const struct ignore_hit hit =
-        ignore_find(d->patterns, h->inside, h->type != PRIVATE_FILE);
+        ignore_find(d->patterns, h->inside, is_directory);
 
-    return hit.verdict == IGNORE_EXCLUDED ? hit.line : NULL;
+    return hit.verdict == IGNORE_EXCLUDED
+               ? hit.line
+               : replaced_lines_find(d, h->inside, is_directory).line;
 }
 
 static bool has_file(const struct rules_directory *d)

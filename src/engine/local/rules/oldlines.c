@@ -22,13 +22,13 @@
 #include "engine/local/rules/rows.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/leaves.h"
-#include "util/buf.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
+#include "wire/ignore_lines.h"
 #include "wire/manifest.h"
 
 /* The rest of a key is a directory, or SCANNED. */
@@ -116,53 +116,15 @@ static char *find_old_text(const struct rules *r,
     return mem_strdup(stored != NULL ? stored : "");
 }
 
-/* Maps each line of `text` to an unsigned count. */
-static struct map *count_lines(const char *text)
-{
-    struct map *counts = map_new();
-
-    while (*text != '\0') {
-        const size_t length = strcspn(text, "\n");
-        unsigned *count = map_get(counts, text, length);
-
-        if (count == NULL) {
-            count = mem_calloc(1, sizeof *count);
-            (void)map_put(counts, text, length, count);
-        }
-        ++*count;
-        text += length + (text[length] == '\n');
-    }
-    return counts;
-}
-
 /* A line that is written once more is new too. */
 static void split_lines(const struct rules *r, struct rules_directory *d)
 {
     char *old_text = find_old_text(r, d);
-    struct map *counts = count_lines(old_text);
-    struct buf old, new;
+    char *new = ignore_lines_minus(d->text, old_text, IGNORE_LINES_EXCLUDING);
 
-    buf_init(&old, SIZE_MAX / 2);
-    buf_init(&new, SIZE_MAX / 2);
-    for (const char *line = d->text; *line != '\0';) {
-        const size_t length = strcspn(line, "\n");
-        unsigned *count = map_get(counts, line, length);
-
-        if (count != NULL && *count > 0) {
-            --*count;
-            (void)buf_printf(&old, "%.*s\n", (int)length, line);
-        } else if (*line != '!') {
-            (void)buf_printf(&new, "%.*s\n", (int)length, line);
-        }
-        line += length + (line[length] == '\n');
-    }
-    (void)buf_append(&old, "", 1);
-    (void)buf_append(&new, "", 1);
-    d->old_lines = mem_strdup((const char *)buf_head(&old));
-    d->new_patterns = absolute_parse(r, d, (const char *)buf_head(&new));
-    buf_close(&new);
-    buf_close(&old);
-    map_free(counts, free);
+    d->old_lines = ignore_lines_common(d->text, old_text);
+    d->new_patterns = absolute_parse(r, d, new);
+    free(new);
     free(old_text);
 }
 

@@ -28,6 +28,7 @@ struct rules_match outers_match(const struct rules *r, const char *path,
         if (m.ignored != PRIVACY_NONE) {
             all.ignored = PRIVACY_SPARING;
             all.length = strlen(path);
+            all.replaced = m.replaced;
         }
         all.is_listed |= m.is_listed;
         all.is_uncertain |= m.is_uncertain;

@@ -19,8 +19,10 @@
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/misnamed.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
@@ -199,6 +201,25 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     free(directory);
 }
 
+/* A directory that was moved or copied takes its replaced lines along. */
+static void load_replaced(struct rules *r, struct rules_directory *d)
+{
+    const struct map *rows = r->replaced.values;
+    char *origin = NULL;
+
+    if (map_get_text(rows, d->absolute) != NULL) {
+        replaced_lines_load(r, d, d->absolute);
+    } else if (map_count(rows) > 0 &&
+               (directories_is_new(r, d) || !rules_were_stored(r))) {
+        origin = lastnested_find_origin(r, d, rows);
+    }
+    if (origin != NULL) {
+        replaced_lines_load(r, d, origin);
+        r->needs_previous = true;
+    }
+    free(origin);
+}
+
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d)
 {
@@ -206,12 +227,18 @@ struct rules_directory *patterns_load(struct rules *r,
         return d;
     }
     d->is_loaded = true;
-    if (d->parent == NULL && r->setup.patterns != NULL) {
+    if (r->setup.emptied != NULL &&
+        map_get_text(r->setup.emptied, d->path) != NULL) {
+        d->text = mem_strdup("");
+    } else if (d->parent == NULL && r->setup.patterns != NULL) {
         d->text = mem_strdup(r->setup.patterns);
     } else if (d->parent == NULL) {
         load_top(r, d);
     } else if (r->obeys_nested) {
         load_nested(r, d);
+    }
+    if (d->parent == NULL || r->obeys_nested) {
+        load_replaced(r, d);
     }
     d->patterns = d->text != NULL ? absolute_parse(r, d, d->text) : NULL;
     return d;
@@ -241,11 +268,17 @@ void patterns_check_last_texts(struct rules *r, const struct rules_directory *d)
     }
 }
 
+/* The patterns of `d` whose '!' lines may include a private entry. */
+static const struct ignore *own_patterns(const struct rules_directory *d)
+{
+    return d->replaced != NULL ? d->replaced->own : d->patterns;
+}
+
 bool patterns_name(struct rules *r, const char *path, bool is_directory)
 {
     struct rules_directory *d = directories_parent(r, path);
 
-    while (d != NULL && !ignore_names(patterns_load(r, d)->patterns,
+    while (d != NULL && !ignore_names(own_patterns(patterns_load(r, d)),
                                       path + d->prefix, is_directory)) {
         d = d->parent;
     }

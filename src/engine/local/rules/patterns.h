@@ -12,7 +12,8 @@ void patterns_open(struct rules *r);
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d);
 
-/* Whether a '!' line in the directories above `path` names the entry. */
+/* Whether a '!' line that was written on this computer, in the directories
+ * above `path`, names the entry. */
 bool patterns_name(struct rules *r, const char *path, bool is_directory);
 
 /* Whether `d` or a directory above it has an unusable nested .p2pignore. */

@@ -16,6 +16,7 @@
 
 struct buf;
 struct index_row;
+struct item_record;
 struct manifest;
 struct map;
 struct profiledb;
@@ -116,6 +117,9 @@ struct rules_setup {
     const struct manifest *previous;
     bool is_provisional;  /* the previous version may be unknown so far */
     const char *patterns; /* in place of the top's .p2pignore */
+    /* A set of the directories whose .p2pignore counts as empty. With it, the
+     * lines that updates have removed do not apply either. */
+    const struct map *emptied;
     /* Nobody has asked for this scan, so a .p2pignore that looks encrypted by
      * ransomware is an error. */
     bool is_automatic;
@@ -128,7 +132,7 @@ struct rules_setup {
     bool detects_edits;
     const struct map *required; /* set of paths, for `is_required` */
     bool (*is_published)(void *arg, const char *path);
-    /* Whether a hidden entry was published in a directory that has since been
+    /* Whether an entry was published in a directory that has since been
      * renamed. */
     bool (*has_moved)(void *arg, const char *path);
     /* Whether a small file must be opened to look for a private key. If this is
@@ -275,6 +279,31 @@ bool rules_is_nested_on(void);
 
 /* Whether a path names a nested .p2pignore, and the setting is on. */
 bool rules_is_nested_file(const char *path);
+
+/* ---- Patterns that an update replaces ------------------------------------ */
+
+/* Returns the rules of `top`, which need not exist, for the next function. */
+struct rules *rules_load_to_replace(struct profiledb *db, const char *top);
+
+struct rules_replacement {
+    const struct item_record *copy; /* NULL: the file comes from the trash */
+    const char *directory;          /* of the .p2pignore */
+    const char *source; /* the file with its new content; NULL: it is deleted */
+    const char *extra_lines; /* to keep, as if the old text had them; or NULL */
+};
+
+/* Record that a .p2pignore is about to be replaced. Commit the database before
+ * the file changes. */
+void rules_replace_patterns(struct rules *r, const struct rules_replacement *x);
+
+/* The same for a file that is restored to the absolute `path`, if that names a
+ * .p2pignore. Commits, and returns 0 or a negative error code. */
+int rules_restore_patterns(struct profiledb *db, const char *path,
+                           const char *source, struct err *e);
+
+/* Renew the samples by which those records follow a directory in `top` if the
+ * user moves it. If `top` itself has moved, it gets its records. */
+void rules_sample_replaced(struct profiledb *db, const char *top);
 
 /* ---- Remembered patterns ------------------------------------------------- */
 

@@ -27,8 +27,12 @@ struct rules_match {
     /* With `is_moved`: where it was hidden ("" if unknown), and by which line
      * if that is known. */
     const char *origin, *line;
-    /* Not inherited: a '!' line matches; and only one with a wildcard does. */
-    bool is_included, is_traversed;
+    /* Set if it would not be private on the computer that a .p2pignore came
+     * from. Then it is private only if it was made here. */
+    const struct replaced_lines *replaced;
+    /* Not inherited: any '!' line matches; one that was written here does; and
+     * only one with a wildcard does. */
+    bool is_wanted, is_included, is_traversed;
 };
 
 struct rules_directory {
@@ -42,8 +46,9 @@ struct rules_directory {
     bool is_loaded;
     char *text; /* or NULL */
     struct ignore *patterns;
-    bool is_remembered; /* the file is missing or unusable */
-    char *problem;      /* why the file is unusable; or NULL */
+    bool is_remembered;              /* the file is missing or unusable */
+    char *problem;                   /* why the file is unusable; or NULL */
+    struct replaced_lines *replaced; /* or NULL */
 
     /* Set by oldlines.c. */
     char *old_lines;
@@ -80,6 +85,7 @@ enum finding_kind {
     FINDING_MOVED,
     FINDING_LOST_PATTERNS,
     FINDING_NOT_SEEDED,
+    FINDING_REPLACED_PATTERNS,
     FINDING_KINDS
 };
 
@@ -114,6 +120,9 @@ struct rules {
     bool has_arrivals;  /* it skipped an entry that is still being written */
     struct rules_outer *outers;
     struct unpublished *unpublished; /* or NULL */
+    struct rules_rows replaced;      /* replaced_lines.c */
+    struct map *arrived;             /* arrived_files.c: item -> set of paths */
+    bool has_replaced; /* a directory that was read has such a row */
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;

@@ -18,6 +18,7 @@
 #include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/private_records.h"
+#include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/store/unpublished.h"
 #include "util/fd.h"
@@ -29,6 +30,7 @@
 struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
 {
     struct rules *r = mem_calloc(1, sizeof *r);
+    int rv;
 
     r->setup = *setup;
     r->top = mem_strdup(top);
@@ -46,9 +48,11 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
                                  .top = r->top};
     directories_open(r);
-    patterns_open(r);
     key_files_open(r);
-    if (oldlines_open(r) < 0) {
+    rv = oldlines_open(r);
+    rv = replaced_lines_open(r) < 0 ? P2P_EIO : rv;
+    patterns_open(r);
+    if (rv < 0) {
         (void)lastignore_fail_read(&r->err);
     }
     downloads_open(&r->downloads, setup->db, top, setup->downloads,
@@ -105,6 +109,7 @@ void rules_free(struct rules *r)
     downloads_close(&r->downloads);
     free_records(r);
     rules_rows_close(&r->keys);
+    replaced_lines_close(r);
     rules_rows_close(&r->old);
     lastnested_close(r);
     directories_close(r);

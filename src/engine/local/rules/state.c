@@ -25,6 +25,11 @@ bool state_is_in_previous(const struct rules *r, const char *path)
     return choice_find(m, path, strlen(path), &(size_t){0}) > 0;
 }
 
+bool state_has_moved(const struct rules *r, const char *path)
+{
+    return r->setup.has_moved != NULL && r->setup.has_moved(r->setup.arg, path);
+}
+
 /* P2P_EIO goes before other errors, since only it stops an update. */
 int rules_check(const struct rules *r, struct err *e)
 {

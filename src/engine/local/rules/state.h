@@ -10,5 +10,7 @@
 bool state_is_published(const struct rules *r, const char *path);
 /* The same, also for a caller that has given only the manifest. */
 bool state_is_in_previous(const struct rules *r, const char *path);
+/* Whether it has the entry, in a directory that has been renamed since. */
+bool state_has_moved(const struct rules *r, const char *path);
 
 #endif /* P2P_ENGINE_RULES_STATE_H */

@@ -249,7 +249,7 @@ static bool has_moved(void *arg, const char *path)
 {
     const struct share *s = arg;
 
-    return hash_reuse_has_moved(s->known, s->path, path);
+    return has_base(s) && hash_reuse_has_moved(s->known, s->path, path);
 }
 
 /* Hashing looks for private keys, so that no file is opened twice. */
@@ -278,8 +278,8 @@ static struct rules_setup choose_rules(struct share *s)
         .downloads = s->downloads,
         .detects_edits = true,
         .is_published = is_published,
-        .has_moved = is_automatic ? has_moved : NULL,
         .must_read = must_read,
+        .has_moved = has_moved,
         .arg = s};
 }
 

@@ -12,6 +12,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/provenance.h"
 #include "engine/local/trash/trash.h"
@@ -96,10 +97,13 @@ int trash_restore(struct profiledb *db, const struct trash_return *files,
             const struct trash_return *f = &files[i];
             char *top =
                 mem_strndup(f->path, f->top_length > 0 ? f->top_length : 1);
-            const int one =
-                bring_back(db, f->place, top, f->path + f->top_length + 1,
-                           rv == 0 ? e : NULL);
+            struct err *first = rv == 0 ? e : NULL;
+            int one = rules_restore_patterns(db, f->path, f->place, first);
 
+            if (one == 0) {
+                one = bring_back(db, f->place, top, f->path + f->top_length + 1,
+                                 first);
+            }
             rv = rv == 0 ? one : rv;
             free(top);
         }

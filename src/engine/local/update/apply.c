@@ -26,6 +26,7 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/update_patterns.h"
 #include "engine/local/store/provenance.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -299,7 +300,6 @@ static int survey(struct planner *p)
          i++) {
         rv = p->wanted[i].is_settled ? 0 : settle_path(p, i);
     }
-    apply_keep_nested_patterns(p);
     for (size_t i = p->held_count; i-- > 0;) {
         struct node *h = &p->held[i];
 
@@ -528,6 +528,10 @@ static int run_plan(struct planner *p)
     rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
     rv = rv < 0 ? rv
                 : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
+    if (rv == 0) {
+        rv = update_patterns_note_plan(p->t->db, p->t->new, &p->home, &all,
+                                       p->e);
+    }
     /* A copy with no selected file needs its folder too, or it would count as
      * lost. */
     if (rv == 0 && (buf_length(&all) > 0 || (is_whole && p->brings_back))) {
@@ -538,6 +542,7 @@ static int run_plan(struct planner *p)
 
         rv = plan_run(p->t->db, p->t->old, &all, p->e);
         apply_end_private(p, restored);
+        update_patterns_end_plan(p->t->db, p->t->new);
     } else if (rv == 0 && map_count(p->kept) > 0) {
         /* No plan commits the list of kept files, so do it here. The list must
          * be on disk before the folder gets its new mark. */
@@ -724,9 +729,6 @@ static int begin(struct planner *p)
     rv = rv == 0 ? survey(p) : rv;
     rv = rv == 0 ? check_still_here(p) : rv;
     rv = rv == 0 && apply_updates_original(p) ? apply_check_ignored(p) : rv;
-    if (rv == 0) {
-        apply_keep_patterns(p);
-    }
     beneath_cache_close(&cache);
     p->home.cache = NULL;
     return rv;

@@ -13,7 +13,6 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/xattr_tag.h"
-#include "engine/local/disk/treewalk.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/rules/rules.h"
 #include "engine/local/selection/selection.h"
@@ -245,10 +244,9 @@ static bool differs(struct planner *p, const struct node *n)
            apply_examine(p, &n->f, STAMP_PROVEN, &now) != PLANFILE_FITS;
 }
 
-static bool has_ignore_file(const struct item_record *r)
+static bool is_ignore_file(const char *inside)
 {
-    return choice_find(r->manifest, IGNORE_FILE, strlen(IGNORE_FILE),
-                       &(size_t){0}) > 0;
+    return strcmp(inside, IGNORE_FILE) == 0 || rules_is_nested_file(inside);
 }
 
 /* Whether `w` is a .p2pignore that was edited on both computers. */
@@ -257,7 +255,7 @@ static bool replaces_patterns(struct planner *p, const struct node *w,
 {
     struct stat status;
 
-    return (strcmp(inside, IGNORE_FILE) == 0 || rules_is_nested_file(inside)) &&
+    return is_ignore_file(inside) &&
            beneath_stat(p->home.fd, w->f.path, &status) == 0 && differs(p, w) &&
            differs(p, w->old);
 }
@@ -277,15 +275,13 @@ static int refuse_conflict(struct planner *p, const struct rules *rules,
         inside, top);
 }
 
-/* An unusable .p2pignore stops no update: its last text stands in. The
- * remembered patterns end if the new version brings a file in their place. */
-static struct rules *load_rules(const struct planner *p, const char *top)
+/* An unusable .p2pignore stops no update: its last text stands in. */
+static struct rules *load_rules(const struct planner *p, const char *top,
+                                const struct map *emptied)
 {
     return rules_load(top,
                       &(struct rules_setup){.db = p->t->db,
-                                            .forgets_patterns =
-                                                has_ignore_file(p->t->new) &&
-                                                !fd_exists_in(top, IGNORE_FILE),
+                                            .emptied = emptied,
                                             .never_freezes = true,
                                             .group = p->t->old->group,
                                             .previous = p->t->old->manifest});
@@ -298,12 +294,66 @@ static int check_rules(const struct planner *p, const struct rules *rules)
     return rules_check(rules, NULL) == P2P_EIO ? rules_check(rules, p->e) : 0;
 }
 
-/* There are two kinds of conflict. If a new file is ignored here, the next scan
- * would publish it as removed. And if the update renames a private file or a
- * .p2pignore to "my changes", the private file is no longer excluded. */
+static bool changes(const struct node *w)
+{
+    return w->f.path != NULL &&
+           (w->old == NULL || !apply_is_same(&w->old->f, &w->f));
+}
+
+static void add_if_ignore_file(struct map *directories, const char *path)
+{
+    const char *inside = strchr(path, '/') + 1, *slash = strrchr(inside, '/');
+
+    if (is_ignore_file(inside)) {
+        (void)map_put(directories, inside,
+                      slash != NULL ? (size_t)(slash - inside) : 0,
+                      directories);
+    }
+}
+
+/* Whether entry `i` of the new version is a link to a file that changes. */
+static bool links_to_change(const struct planner *p, size_t i)
+{
+    const struct item_record *r = p->t->new;
+    const size_t files = r->manifest->file_count;
+    const struct node *target;
+    char *path;
+
+    if (p->wanted[i].f.link == NULL) {
+        return false;
+    }
+    path = mem_join(r->file_name,
+                    layout_target(r->layout, r->manifest, i - files));
+    target = map_get_text(p->paths, path);
+    free(path);
+    return target != NULL && target->fate != FATE_STAYS;
+}
+
+/* Returns the set of the directories whose .p2pignore the update replaces or
+ * removes. */
+static struct map *find_replaced_patterns(const struct planner *p)
+{
+    struct map *directories = map_new();
+
+    for (size_t i = 0; i < p->wanted_count; i++) {
+        if (changes(&p->wanted[i]) || links_to_change(p, i)) {
+            add_if_ignore_file(directories, p->wanted[i].f.path);
+        }
+    }
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->fate != FATE_STAYS && strchr(h->f.path, '/') != NULL) {
+            add_if_ignore_file(directories, h->f.path);
+        }
+    }
+    return directories;
+}
+
+/* Only the patterns that the update leaves in place can conflict with it. If
+ * they ignore a new file, the next scan would publish it as removed. */
 int apply_check_ignored(struct planner *p)
 {
     const struct item_record *r = p->t->new;
+    struct map *replaced;
     struct rules *rules;
     char *top;
     int rv = 0;
@@ -312,13 +362,13 @@ int apply_check_ignored(struct planner *p)
         return 0;
     }
     top = mem_join(r->directory, r->file_name);
-    rules = load_rules(p, top);
+    replaced = find_replaced_patterns(p);
+    rules = load_rules(p, top, replaced);
     for (size_t i = 0; rv == 0 && i < p->wanted_count; i++) {
         const struct node *w = &p->wanted[i];
         const char *inside;
 
-        if (w->f.path == NULL ||
-            (w->old != NULL && apply_is_same(&w->old->f, &w->f))) {
+        if (!changes(w)) {
             continue;
         }
         inside = w->f.path + strlen(r->file_name) + 1;
@@ -329,114 +379,9 @@ int apply_check_ignored(struct planner *p)
     }
     rv = rv == 0 ? check_rules(p, rules) : rv;
     rules_free(rules);
+    map_free(replaced, NULL);
     free(top);
     return rv;
-}
-
-static bool has_ignored_file(const struct planner *p, const char *top)
-{
-    const struct manifest *m = p->t->new->manifest;
-    struct rules *rules =
-        rules_load(top, &(struct rules_setup){.db = p->t->db});
-    bool has = false;
-
-    for (size_t i = 0; !has && i < m->file_count; i++) {
-        has = rules_ask_private(rules, m->files[i].true_path, false, true) ==
-              LEFTOUT_IGNORED;
-    }
-    rules_free(rules);
-    return has;
-}
-
-void apply_keep_patterns(const struct planner *p)
-{
-    const struct item_record *r = p->t->new;
-    char *top, *text;
-
-    if ((r->mode != ITEM_FETCH && r->mode != ITEM_FOLLOW) ||
-        !r->manifest->is_directory || has_ignore_file(r)) {
-        return;
-    }
-    top = mem_join(r->directory, r->file_name);
-    text = rules_read_patterns(top);
-    if (text != NULL && has_ignore_file(p->t->old)) {
-        rules_remember_patterns(p->t->db, top, text);
-        if (r->is_original) {
-            rules_set_place(p->t->db, r->group, r->manifest->true_name, top);
-        }
-    }
-    /* If the new version has a file that the remembered patterns exclude, the
-     * author has dropped them. Drop them here too, so that the download is
-     * complete when it is shared again. */
-    if (!r->is_original &&
-        rules_get_patterns_state(p->t->db, top) == LASTIGNORE_LOST &&
-        has_ignored_file(p, top)) {
-        rules_remember_patterns(p->t->db, top, "");
-    }
-    free(text);
-    free(top);
-}
-
-/* A search for a private file: one that is ignored and not published. The walk
- * ends with 1 at the first. */
-struct private_search {
-    struct treewalk walk;
-    struct rules *rules;
-    const struct manifest *published;
-    const char *directory; /* its path in that manifest */
-};
-
-static enum leftout_cause skip_litter(void *arg, const struct treewalk_entry *x)
-{
-    (void)arg;
-    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_IGNORED
-                                                 : rules_ask_plain(x);
-}
-
-static int search_directory(void *search, struct treewalk_dir *d)
-{
-    return treewalk_read(&((struct private_search *)search)->walk, d);
-}
-
-static int is_private(void *search, const struct treewalk_entry *x)
-{
-    const struct private_search *s = search;
-    char *path = mem_join(s->directory, x->path);
-    const enum leftout_cause cause =
-        rules_ask_private(s->rules, x->path, false, false);
-    const bool is =
-        (rules_check(s->rules, NULL) < 0 || cause == LEFTOUT_IGNORED ||
-         cause == LEFTOUT_NOT_UTF8) &&
-        choice_find(s->published, path, strlen(path), &(size_t){0}) == 0;
-
-    free(path);
-    return is;
-}
-
-/* Whether the nested ignore file `file` ("NAME/DIRECTORY/.p2pignore") excludes
- * a file that is not published. */
-static bool excludes_private_file(const struct planner *p, const char *file)
-{
-    static const atomic_bool never;
-    char *directory = mem_strndup(file, (size_t)(strrchr(file, '/') - file));
-    char *top = mem_join(p->t->new->directory, directory);
-    const int fd = beneath_open(p->home.fd, directory,
-                                O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0);
-    struct private_search s = {.walk = {.cancel = &never,
-                                        .judge = skip_litter,
-                                        .on_file = is_private,
-                                        .on_directory = search_directory,
-                                        .arg = &s},
-                               .published = p->t->old->manifest,
-                               .directory = strchr(directory, '/') + 1};
-    bool excludes;
-
-    s.rules = rules_load(top, &(struct rules_setup){0});
-    excludes = fd >= 0 && treewalk_run(&s.walk, fd) != 0;
-    rules_free(s.rules);
-    free(top);
-    free(directory);
-    return excludes;
 }
 
 /* Returns the held entries of a folder that would be removed, by path. */
@@ -455,25 +400,11 @@ static struct map *find_leaving(const struct planner *p)
     return leaving;
 }
 
-void apply_keep_nested_patterns(struct planner *p)
-{
-    struct map *leaving = find_leaving(p);
-    struct node *h;
-
-    for (size_t at = 0; (h = map_next(leaving, &at, NULL, NULL)) != NULL;) {
-        if (rules_is_nested_file(strchr(h->f.path, '/') + 1) &&
-            !apply_is_revert(p) && excludes_private_file(p, h->f.path)) {
-            h->fate = FATE_STAYS;
-        }
-    }
-    map_free(leaving, NULL);
-}
-
 static int keep_private_by(const struct planner *p, const struct map *leaving,
                            const char *name)
 {
     char *top = mem_join(p->t->new->directory, name);
-    struct rules *rules = load_rules(p, top);
+    struct rules *rules = load_rules(p, top, NULL);
     struct node *h;
     int rv;
 

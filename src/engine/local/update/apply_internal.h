@@ -109,15 +109,6 @@ int apply_check_top(struct planner *p);
  * .p2pignore files. Returns 0 or a negative error code. */
 int apply_check_ignored(struct planner *p);
 
-/* If the new version lacks .p2pignore, the author's other computer may just
- * have lost that file. So store its patterns, which then still apply when this
- * copy is shared. */
-void apply_keep_patterns(const struct planner *p);
-
-/* A nested .p2pignore that the new version moves or removes stays while it
- * excludes an unpublished file, which the next scan would otherwise publish. */
-void apply_keep_nested_patterns(struct planner *p);
-
 /* An entry that the new version of an original lacks stays if it is private,
  * by the present rules or by those that the version brings. The other computer
  * has then withdrawn it, and not deleted it. Returns 0, or P2P_EIO if the rules

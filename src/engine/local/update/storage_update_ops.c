@@ -28,6 +28,7 @@
 #include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/masschange.h"
+#include "engine/local/update/update_patterns.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "engine/local/update/versions.h"
 #include "util/bitfield.h"
@@ -157,6 +158,9 @@ static int apply(struct storage *s, struct err *e)
     }
     if (u->base == NULL && bitfield_is_full(s->chosen) &&
         item_is_whole(u->wanted)) {
+        if (update_patterns_note_download(u->db, u->wanted)) {
+            u->changes = profiledb_changes(u->db);
+        }
         /* Commit the row before the rename, or after a kill the download would
          * be taken for the user's own files. */
         if (profiledb_durable(u->db) < u->changes) {
