@@ -13,6 +13,7 @@ from clientlib import Client, Lab, check, run, wait_for
 from ignorelib import MODES, Folder
 from placelib import fill, listed
 from publishlib import contents, version
+from shelllib import Shell, converse
 from statuslib import entries, restart, shell
 from turnlib import computers
 
@@ -211,6 +212,9 @@ def enclosing(lab: Lab, anna: Client, bob: Client) -> None:
     folder.add('trip/new.raw trip/private/x trip/mine.raw')
     folder.ignore('!mine.raw', 'trip')
     check(share('trip') == {'b', 'old.raw', 'mine.raw'}, 'only new files are held back')
+    user = Shell(lab, 'anna')
+    converse(user.program + ['share', str(folder.top / 'private'), 'club'], user.home,
+             user.environment, {'anyway': 'y'}, ending=rb'\] ')
     check(share('private') == {'c.raw'}, 'the patterns lapse in an ignored directory')
     check(anna.do(MODES[2] % (folder.top / 'trip'))['files'] == '2', 'serve obeys them too')
 
