@@ -41,8 +41,13 @@ def stopped_watch(lab: Lab, anna: Client, bob: Client) -> None:
     top, revert = lose_photo(lab, anna, bob, '--watch')
     write(top / 'private/x', 'private')
     anna.do(revert + ' --only .p2pignore')
-    check(bool(entries(anna, 'stalled')), 'lost patterns stop the watch')
-    shutil.rmtree(top / 'private')
+    check(not entries(anna, 'stalled') and 'private/x' not in contents(anna, 'album'),
+          'the watch goes on, since the reverted line still applies')
+    write(top / '.notes', 'never shared')
+    (top / 'b').mkdir()  # it is renamed, and could escape a pattern
+    anna.do(revert)
+    check(bool(entries(anna, 'stalled')), 'a revert that may expose a file stops it')
+    (top / '.notes').unlink()
     anna.do(revert)
     check(bool(entries(anna, 'stalled')) and 'b' in contents(anna, 'album'),
           'it stays stopped after another revert')
