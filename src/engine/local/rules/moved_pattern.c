@@ -31,6 +31,19 @@ static bool has_file(const struct rules_directory *d)
     return d->text != NULL && !d->is_remembered;
 }
 
+/* The owner's path, which changes when the whole folder moves. */
+static const char *owner_of(struct rules *r, const struct private_entry *h)
+{
+    const char *inside;
+
+    if (*h->owner == '\0' || !directories_is_former(r, h->owner)) {
+        return h->owner;
+    }
+    inside = h->owner + strlen(r->former_top);
+    inside += *inside == '/';
+    return directories_get(r, inside, strlen(inside))->absolute;
+}
+
 /* Returns the directory at the owner's path, with its patterns. */
 static const struct rules_directory *load_owner(struct rules *r,
                                                 const char *owner)
@@ -60,7 +73,7 @@ static bool is_in_place(struct rules *r, const char *owner)
 static bool is_edited_above(struct rules *r, const struct private_entry *h,
                             const char *path)
 {
-    const bool is_foreign = directories_inside(r, h->owner) == NULL;
+    const bool is_foreign = directories_inside(r, owner_of(r, h)) == NULL;
 
     for (const struct rules_directory *d = directories_parent(r, path);
          d != NULL; d = d->parent) {
@@ -87,11 +100,11 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
             return true;
         }
     }
-    out->owner = h->owner;
+    out->owner = owner_of(r, h);
     if (*h->owner == '\0') {
         return true;
     }
-    owner = load_owner(r, h->owner);
+    owner = load_owner(r, out->owner);
     out->line = find_line(owner, h);
     /* A directory that has left an unchanged owner is no new owner, however
      * alike the two are. */
@@ -102,23 +115,22 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
     if (is_edited_above(r, h, path)) {
         return false;
     }
-    return out->line != NULL || !has_file(owner) || !is_in_place(r, h->owner);
+    return out->line != NULL || !has_file(owner) || !is_in_place(r, out->owner);
 }
 
 /* Returns the directory that the owner has become, or NULL. It has the pattern
  * still, or else the owner's files. */
 static const struct rules_directory *
-find_new_owner(struct rules *r, const struct private_entry *h, bool is_foreign)
+find_new_owner(struct rules *r, const struct private_entry *h)
 {
     const struct rules_directory *d, *edited = NULL;
     size_t cursor = 0;
 
     while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
-        if (d->text == NULL || !(is_foreign || directories_is_new(r, d))) {
+        if (d->text == NULL || !directories_is_new(r, d)) {
             continue;
         }
-        if (find_line(d, h) != NULL &&
-            (!is_foreign || lastnested_resembles(r, h->owner, d))) {
+        if (find_line(d, h) != NULL) {
             return d;
         }
         if (has_file(d) && lastnested_resembles(r, h->owner, d)) {
@@ -130,24 +142,18 @@ find_new_owner(struct rules *r, const struct private_entry *h, bool is_foreign)
 
 const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
 {
-    const bool is_foreign = directories_inside(r, h->owner) == NULL;
+    const char *owner = owner_of(r, h);
     const struct rules_directory *d;
 
-    if (*h->owner == '\0') {
-        return h->owner;
+    if (*owner == '\0' || directories_inside(r, owner) == NULL) {
+        return owner;
     }
-    if (is_foreign && !directories_is_former(r, h->owner)) {
-        return h->owner;
-    }
-    d = is_foreign ? NULL : load_owner(r, h->owner);
-    if (d != NULL && has_file(d) && find_line(d, h) != NULL) {
-        return h->owner;
-    }
-    if (d == NULL || !is_in_place(r, h->owner)) {
-        d = find_new_owner(r, h, is_foreign);
+    d = load_owner(r, owner);
+    if (!(has_file(d) && find_line(d, h) != NULL) && !is_in_place(r, owner)) {
+        d = find_new_owner(r, h);
     }
     if (d == NULL) {
-        return is_foreign ? h->owner : "";
+        return "";
     }
     return has_file(d) && find_line(d, h) == NULL ? NULL : d->absolute;
 }

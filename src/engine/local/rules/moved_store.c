@@ -100,8 +100,7 @@ static void revise(struct rules *r, const struct private_record *old)
     private_record_free(now);
 }
 
-/* A folder that has moved takes along the patterns of the records at its old
- * path. */
+/* A folder that has moved takes along the patterns of records elsewhere. */
 static void revise_absent(struct rules *r, const struct map *records)
 {
     const struct private_record *record;
@@ -110,7 +109,7 @@ static void revise_absent(struct rules *r, const struct map *records)
     while ((record = map_next(records, &cursor, NULL, NULL)) != NULL) {
         const bool is_due = directories_inside(r, record->path) != NULL
                                 ? record->has_departed
-                                : directories_is_former(r, record->path);
+                                : r->former_top != NULL;
 
         if (is_due && !record->is_damaged) {
             revise(r, record);
