@@ -145,7 +145,12 @@ static void take_over(struct rules *r, int dir, struct private_record *now,
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
         struct private_entry *met = map_get_text(now->entries, h->name);
 
-        if (met != NULL) {
+        /* A pattern that matches it here now does not end an older hold. */
+        if (met != NULL && met->origin == NULL && h->origin != NULL &&
+            is_still_hidden(r, dir, h)) {
+            private_record_remove(now, met);
+            (void)private_record_add(now, h);
+        } else if (met != NULL) {
             sample_copy(&met->sample, &h->sample);
         } else if (!is_search || is_still_hidden(r, dir, h)) {
             (void)private_record_add(now, h);
