@@ -26,7 +26,8 @@
 #define KEY_PREFIX "directory patterns "
 
 struct last_patterns {
-    char *key; /* without KEY_PREFIX */
+    char *key;          /* without KEY_PREFIX */
+    char *departed_key; /* the one that it gets when it leaves its path */
     char *text;
     struct buf sample;
 };
@@ -66,6 +67,9 @@ static void on_row(void *rules, const struct profiledb_row *stored)
 
     row->key = mem_strdup((const char *)stored->key + strlen(KEY_PREFIX));
     row->text = mem_strdup(text != NULL ? text : ROW_UNKNOWN);
+    row->departed_key =
+        mem_printf("%s//%08x", row->key,
+                   (unsigned)crc32c(0, row->text, strlen(row->text)));
     buf_init(&row->sample, PACK_MAX);
     (void)buf_append(&row->sample, u.at, text != NULL ? u.left : 0);
     (void)map_put_text(r->nested, row->key, row);
@@ -92,6 +96,7 @@ static void free_row(void *patterns)
 
     buf_close(&row->sample);
     free(row->text);
+    free(row->departed_key);
     free(row->key);
     free(row);
 }
@@ -146,6 +151,13 @@ bool lastnested_is_in_place(struct rules *r, const char *path)
         return directories_exists(r, path);
     }
     return compare(r, path, row).present > 0;
+}
+
+const char *lastnested_departed_name(struct rules *r, const char *path)
+{
+    const struct last_patterns *row = map_get_text(load_rows(r), path);
+
+    return row != NULL ? row->departed_key : "";
 }
 
 static bool has_departed(const struct last_patterns *row)
@@ -265,10 +277,8 @@ void lastnested_store_text(struct profiledb *db, const char *path,
 static void store_departed(const struct rules *r,
                            const struct last_patterns *row)
 {
-    const unsigned sum = crc32c(0, row->text, strlen(row->text));
-
     if (buf_length(&row->sample) > 0) {
-        store(r->setup.db, mem_printf(KEY_PREFIX "%s//%08x", row->key, sum),
+        store(r->setup.db, mem_printf(KEY_PREFIX "%s", row->departed_key),
               row->text, &row->sample);
     }
     metarow_set(r->setup.db, mem_printf(KEY_PREFIX "%s", row->key), NULL);

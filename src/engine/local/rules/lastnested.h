@@ -21,6 +21,10 @@ char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
 /* Whether `d` has most of the files that the directory at `path` had. */
 bool lastnested_resembles(struct rules *r, const char *path,
                           const struct rules_directory *d);
+/* Returns the name under which lastnested_resembles() knows the directory once
+ * it has left `path`, or "". It contains "//", and lasts as long as the rules.
+ */
+const char *lastnested_departed_name(struct rules *r, const char *path);
 /* Whether the directory at `path` is still the one that had patterns there. */
 bool lastnested_is_in_place(struct rules *r, const char *path);
 

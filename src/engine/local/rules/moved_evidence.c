@@ -124,7 +124,7 @@ static bool has_same_files(const struct evidence *c,
 {
     const struct sample_match *n = &c->neighbours;
     const bool has_own = c->own.equal > 0;
-    const bool has_names = n->all > 0 && 2 * n->present >= n->all;
+    const bool has_names = 2 * n->present >= n->all;
 
     if (has_own && n->equal > 0) {
         return true;
@@ -133,7 +133,7 @@ static bool has_same_files(const struct evidence *c,
         return false;
     }
     if (n->all > 0) {
-        return has_names && (has_own || n->equal > 0);
+        return has_own ? n->present > 0 : has_names && n->equal > 0;
     }
     return entries->equal > 0 &&
            entries->present == map_count(c->record->entries);

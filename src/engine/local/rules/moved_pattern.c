@@ -31,12 +31,17 @@ static bool has_file(const struct rules_directory *d)
     return d->text != NULL && !d->is_remembered;
 }
 
+static bool has_path(const struct private_entry *h)
+{
+    return *h->owner != '\0' && strstr(h->owner, "//") == NULL;
+}
+
 /* The owner's path, which changes when the whole folder moves. */
 static const char *owner_of(struct rules *r, const struct private_entry *h)
 {
     const char *inside;
 
-    if (*h->owner == '\0' || !directories_is_former(r, h->owner)) {
+    if (!has_path(h) || !directories_is_former(r, h->owner)) {
         return h->owner;
     }
     inside = h->owner + strlen(r->former_top);
@@ -101,8 +106,8 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
         }
     }
     out->owner = owner_of(r, h);
-    if (*h->owner == '\0') {
-        return true;
+    if (!has_path(h)) {
+        return !is_edited_above(r, h, path);
     }
     owner = load_owner(r, out->owner);
     out->line = find_line(owner, h);
@@ -140,20 +145,26 @@ find_new_owner(struct rules *r, const struct private_entry *h)
     return edited;
 }
 
+static bool is_at(struct rules *r, const char *owner,
+                  const struct private_entry *h)
+{
+    const struct rules_directory *d = load_owner(r, owner);
+
+    return (has_file(d) && find_line(d, h) != NULL) || is_in_place(r, owner);
+}
+
 const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
 {
     const char *owner = owner_of(r, h);
     const struct rules_directory *d;
 
-    if (*owner == '\0' || directories_inside(r, owner) == NULL) {
+    if (directories_inside(r, owner) == NULL) {
         return owner;
     }
-    d = load_owner(r, owner);
-    if (!(has_file(d) && find_line(d, h) != NULL) && !is_in_place(r, owner)) {
-        d = find_new_owner(r, h);
-    }
+    d = has_path(h) && is_at(r, owner, h) ? load_owner(r, owner)
+                                          : find_new_owner(r, h);
     if (d == NULL) {
-        return "";
+        return has_path(h) ? lastnested_departed_name(r, h->owner) : owner;
     }
     return has_file(d) && find_line(d, h) == NULL ? NULL : d->absolute;
 }

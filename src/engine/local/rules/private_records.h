@@ -22,8 +22,9 @@ struct private_entry {
     const char *name;
     enum private_type type;
     bool is_wildcard; /* the pattern does not spell out its name */
-    /* The "owner" is the directory whose .p2pignore has the pattern; "" if that
-     * is unknown. The pattern matched the path `inside` below it. */
+    /* The "owner" is the directory whose .p2pignore has the pattern: its path,
+     * its lastnested_departed_name(), or "". The pattern matched the path
+     * `inside` below it. */
     const char *owner, *inside;
     const char *origin; /* where it was first matched; NULL: at this path */
     struct buf sample;  /* of its files, relative to its directory */

@@ -27,6 +27,7 @@ enum {
     SUBDIRECTORY_FILES = 4, /* at most, from one subdirectory of the top */
     SAMPLE_DIRECTORIES = 64,
     HEAD_BYTES = 4096,
+    TELLING_BYTES = 4, /* shorter files are often equal by chance */
 };
 
 struct sampler {
@@ -84,7 +85,7 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     struct storage_stamp stamp;
 
     if (S_ISREG(x->status.st_mode) &&
-        (x->status.st_size > 0 || !s->needs_content)) {
+        (x->status.st_size >= TELLING_BYTES || !s->needs_content)) {
         storage_make_stamp(&x->status, &stamp);
         pack_file(s->packed, x->path, &stamp, checksum(x->parent->fd, x->name));
         s->files++;

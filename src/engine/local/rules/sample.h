@@ -13,9 +13,9 @@ struct map;
 
 /* Append the path, inode, ctime and checksum of each sampled file. */
 void sample_take(const char *top, struct buf *out);
-/* The same for a few files that are not empty, below the directory `dir`: those
- * of its entry `name`, or of all entries but the set `skipped`, which may be
- * NULL. */
+/* The same for a few files of at least a few bytes, below the directory `dir`:
+ * those of its entry `name`, or of all entries but the set `skipped`, which may
+ * be NULL. */
 void sample_take_entry(int dir, const char *name, struct buf *out);
 void sample_take_others(int dir, const struct map *skipped, struct buf *out);
 
