@@ -60,7 +60,8 @@ static void store_withdrawn(const struct served_conversion *v)
         if (lstat(path, &status) == 0) {
             storage_make_stamp(&status, &stamp);
         }
-        unpublished_put(u, path, &stamp, 0);
+        unpublished_store(u,
+                          unpublished_add(u, path, stamp.size, stamp.mtime_ns));
     }
     unpublished_free(u);
 }

@@ -34,6 +34,7 @@
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade_private.h"
 #include "engine/upgrade/upgrade_step.h"
+#include "engine/upgrade/upgrade_unpublished.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -69,6 +70,7 @@ static const struct step steps[] = {
     {"selections converted", oldselections_convert},
     {"clocks converted", oldclocks_convert},
     {"private entries sampled", upgrade_private_convert},
+    {"unlisted files converted", upgrade_unpublished_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

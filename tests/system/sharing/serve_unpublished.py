@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A served file that was unpublished stays so until it leaves the directory, or is shared."""
 import itertools
+import shutil
 from pathlib import Path
 
 from backloglib import run_parts
@@ -9,7 +10,7 @@ from clientlib import Client, Lab, check, run, wait_for
 from linklib import write
 from placelib import listed
 from publishlib import contents
-from statuslib import restart, shell
+from statuslib import entries, restart, shell
 
 NUMBERS = itertools.count()
 
@@ -80,6 +81,73 @@ def parent_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     check('old--rota' in listed(anna) and 'old--pay' not in listed(anna), 'it is not forgotten')
 
 
+def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('top'))
+    for name, text in ('a', 'public'), ('b', 'private'), ('c', 'edited'):
+        write(top / 'd1' / name / 'f', text)
+    anna.do('serve %s club' % top)
+    anna.do('unpublish club d1--b--f')
+    write(top / 'd1/b/f', 'edited')
+    anna.do('serve %s club' % top)
+    anna.stop()
+    (top / 'd1').rename(top / 'd9')
+    write(top / 'd9/b/.saving', 'edited again').replace(top / 'd9/b/f')
+    anna.start()
+    anna.do('serve %s club' % top)
+    check(set(listed(anna)) == {'d9--a--f', 'd9--c--f'}, 'published content moves freely')
+    (top / 'd9/b').rename(top / '.b')
+    anna.do('serve %s club' % top)
+    write(top / 'later/f', 'later')
+    anna.do('serve %s club' % top)
+    check('later--f' in listed(anna), 'a missing file does not hold back a later one')
+    (top / '.b').rename(top / 'back')
+    anna.do('serve %s club' % top)
+    check('back--f' not in listed(anna), 'but it is recognized when it returns')
+
+
+def copied(lab: Lab, anna: Client, bob: Client) -> None:
+    top = serve(lab, anna)
+    anna.do('unpublish club office--pay')
+    anna.do('serve %s club' % top)
+    shutil.copytree(top / 'office', top / 'copy', copy_function=shutil.copy)
+    check(not has_pay(top, anna) and 'copy--rota' in listed(anna), 'a copy of its parent')
+    note, = entries(anna, 'unpublished', 'moved_private')
+    check(str(top / 'copy/pay') in note['message'], 'status names the copy')
+    done = shell(anna, 'p2ptui ' + note['command'])
+    check(done.returncode == 0, 'its command works: ' + done.stderr)
+    anna.do('serve %s club' % top)
+    check({name for name in listed(anna) if 'pay' in name} == {'copy--pay'}
+          and not entries(anna, 'unpublished'), 'and publishes only that file')
+    (top / 'office').rename(top / 'staff')
+    anna.do('serve %s club' % top)
+    check('staff--pay' not in listed(anna), 'the original stays private')
+
+
+def copied_into_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    top, folder = serve(lab, anna), Path(lab.path('folder'))
+    anna.do('unpublish club office--pay')
+    anna.do('serve %s club' % top)
+    shutil.copytree(top / 'office', folder, copy_function=shutil.copy)
+    anna.do('upload_file %s club' % folder)
+    check(set(contents(anna, 'folder')) == {'rota'}, 'a shared copy of its parent')
+    note, = entries(anna, 'unpublished', 'moved_private')
+    check("'!/pay'" in note['message'], 'status gives a line')
+    write(folder / '.p2pignore', '!/pay\n')
+    anna.do('upload_file %s club' % folder)
+    check('pay' in contents(anna, 'folder'), 'which publishes it')
+
+
+def renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    top = serve(lab, anna)
+    anna.do('unpublish club office--pay')
+    (top / 'office/pay').rename(top / 'office/pay2')
+    check(not has_pay(top, anna), 'the file itself may be renamed')
+    (top / 'office').rename(top / 'staff')
+    (top / 'office').symlink_to('staff')
+    write(top / 'staff/.saving', 'edited').replace(top / 'staff/pay2')
+    check(not has_pay(top, anna), 'a link may take the place of its parent')
+
+
 def among_others(lab: Lab, anna: Client, bob: Client) -> None:
     top = serve(lab, anna)
     anna.do('unpublish club office--pay')
@@ -102,4 +170,5 @@ def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
     check('menu' in listed(bob), 'until he shares it')
 
 
-run(lambda: run_parts(leaves, parent_replaced, among_others, by_admin, stays))
+run(lambda: run_parts(namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced,
+                      among_others, by_admin, stays))

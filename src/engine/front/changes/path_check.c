@@ -209,11 +209,11 @@ static void examine_unpublished(struct path_check *k)
 {
     struct unpublished *u = unpublished_load(k->db, k->group);
 
-    if (unpublished_check(u) < 0) {
+    if (u->code < 0) {
         (void)err_set(&k->verdict.err, P2P_EIO, _("cannot read %s"),
                       "profile.db");
     } else {
-        k->is_unpublished = unpublished_has(u, k->real, NULL);
+        k->is_unpublished = map_get_text(u->files, k->real) != NULL;
     }
     unpublished_free(u);
 }

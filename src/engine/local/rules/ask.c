@@ -24,8 +24,8 @@
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
 #include "engine/local/rules/state.h"
+#include "engine/local/rules/unpublished_search.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/store/storage_stamp.h"
 #include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -241,35 +241,26 @@ static enum leftout_cause look_into(struct rules *r,
 }
 
 /* A file that was unpublished from a served directory stays private when a
- * folder that holds it is shared. */
-static bool is_unpublished(const struct rules *r,
-                           const struct treewalk_entry *x)
-{
-    struct storage_stamp stamp;
-    char *path;
-    bool is;
-
-    if (r->unpublished == NULL || !S_ISREG(x->status.st_mode) ||
-        unpublished_next(r->unpublished, &(size_t){0}) == NULL) {
-        return false;
-    }
-    path = mem_join(r->top, x->path);
-    storage_make_stamp(&x->status, &stamp);
-    is = unpublished_has(r->unpublished, path, &stamp);
-    free(path);
-    return is;
-}
-
-/* If the folder has published such a file already, only its changes are held
- * back, unless a '!' line names it. */
-static void examine_unpublished(struct rules *r, const char *path,
+ * folder that holds it is shared. If the folder has published it already, only
+ * its changes are held back. The served directory itself must list the file. */
+static void examine_unpublished(struct rules *r, const struct treewalk_entry *x,
                                 struct rules_facts *f, struct rules_match *m)
 {
-    if (!state_is_published(r, path)) {
+    const struct unpublished_file *file =
+        unpublished_search_match(r, x, rules_judge(f) != LEFTOUT_NONE);
+    bool is_published;
+
+    if (file == NULL || r->setup.hidden == HIDDEN_NONE) {
+        return;
+    }
+    is_published = state_is_published(r, x->path);
+    if (!is_published && !file->is_inferred) {
         f->is_unpublished = true;
-    } else if (f->ignored == PRIVACY_NONE && !patterns_name(r, path, false)) {
-        f->ignored = PRIVACY_SPARING;
-        m->length = strlen(path);
+    } else if (f->ignored == PRIVACY_NONE && !f->is_moved &&
+               !patterns_name(r, x->path, false)) {
+        f->ignored = is_published ? PRIVACY_SPARING : PRIVACY_NONE;
+        f->is_moved = m->is_unpublished = !is_published;
+        m->length = strlen(x->path);
     }
 }
 
@@ -281,9 +272,7 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
     enum leftout_cause cause;
 
     patterns_check_renamed(r, x->path);
-    if (is_unpublished(r, x)) {
-        examine_unpublished(r, x->path, &f, &m);
-    }
+    examine_unpublished(r, x, &f, &m);
     f.is_kept =
         S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,

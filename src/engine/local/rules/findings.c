@@ -138,6 +138,12 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
                             "line '%s' to %s and share again."),
                           w->path, w->line, w->file);
     case FINDING_MOVED:
+        if (m->is_unpublished) {
+            return mem_printf(_("%s stays private, since it may be a file that "
+                                "was unpublished. To publish it, add the line "
+                                "'!%s' to %s."),
+                              w->path, w->line, w->file);
+        }
         if (*m->origin == '\0') {
             return mem_printf(_("%s stays private, since the patterns of its "
                                 "directory's former place cannot be read. To "

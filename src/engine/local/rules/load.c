@@ -12,7 +12,7 @@
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/ruleset.h"
 #include "engine/local/rules/secrets.h"
-#include "engine/local/store/unpublished.h"
+#include "engine/local/rules/unpublished_search.h"
 
 struct rules *rules_load(const char *top, const struct rules_setup *setup)
 {
@@ -22,13 +22,9 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
     if (setup->db != NULL) {
         enclosing_open(r);
     }
-    /* A served directory must see its unpublished files, to track them. */
     if (setup->db != NULL && setup->group != NULL &&
-        setup->hidden != HIDDEN_NONE) {
-        r->unpublished = unpublished_load(setup->db, setup->group);
-        if (unpublished_check(r->unpublished) < 0) {
-            (void)lastignore_fail_read(&r->err);
-        }
+        unpublished_search_open(r) < 0) {
+        (void)lastignore_fail_read(&r->err);
     }
     return r;
 }
@@ -49,6 +45,7 @@ void rules_store_patterns(struct rules *r, bool is_whole)
         return;
     }
     if (sees_files) {
+        unpublished_search_store(r, is_whole);
         moved_store(r, is_search);
     }
     replaced_lines_store_moved(r);

@@ -27,6 +27,7 @@ struct rules_match {
     /* With `is_moved`: where it was hidden ("" if unknown), and by which line
      * if that is known. */
     const char *origin, *line;
+    bool is_unpublished; /* instead, it resembles an unpublished file */
     /* Set if it would not be private on the computer that a .p2pignore came
      * from. Then it is private only if it was made here. */
     const struct replaced_lines *replaced;
@@ -119,10 +120,10 @@ struct rules {
     bool has_gaps;      /* the walk could not look at everything */
     bool has_arrivals;  /* it skipped an entry that is still being written */
     struct rules_outer *outers;
-    struct unpublished *unpublished; /* or NULL */
-    struct rules_rows replaced;      /* replaced_lines.c */
-    struct map *arrived;             /* arrived_files.c: item -> set of paths */
-    bool has_replaced; /* a directory that was read has such a row */
+    struct unpublished_search *unpublished; /* or NULL */
+    struct rules_rows replaced;             /* replaced_lines.c */
+    struct map *arrived; /* arrived_files.c: item -> set of paths */
+    bool has_replaced;   /* a directory that was read has such a row */
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;

@@ -20,7 +20,7 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
-#include "engine/local/store/unpublished.h"
+#include "engine/local/rules/unpublished_search.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -104,7 +104,7 @@ void rules_free(struct rules *r)
     while (r->outers != NULL) {
         r->outers = ruleset_drop_outer(r->outers);
     }
-    unpublished_free(r->unpublished);
+    unpublished_search_free(r->unpublished);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
     free_records(r);

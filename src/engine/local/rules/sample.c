@@ -256,6 +256,17 @@ bool sample_has_any(int dir, const struct buf *sample)
     return compare(dir, sample_unpack(sample), 1).equal > 0;
 }
 
+bool sample_has_file(int dir, const char *name, const struct buf *sample)
+{
+    struct unpack u = sample_unpack(sample);
+    struct sampled_file f;
+    struct stat status;
+
+    return unpack_file(&u, &f) && beneath_stat(dir, name, &status) == 0 &&
+           (is_same_inode(dir, name, &status, &f) ||
+            checksum(dir, name) == f.sum);
+}
+
 bool sample_is_current(int dir, const struct buf *sample)
 {
     struct unpack u = sample_unpack(sample);

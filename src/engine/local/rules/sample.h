@@ -36,6 +36,8 @@ struct sample_match sample_compare(const char *top, struct unpack sample);
 struct sample_match sample_compare_at(int dir, const struct buf *sample);
 /* Whether any sampled file is equal. */
 bool sample_has_any(int dir, const struct buf *sample);
+/* Whether the file `name` equals the first sampled one, whatever its name. */
+bool sample_has_file(int dir, const char *name, const struct buf *sample);
 /* Whether no sampled file has been touched. */
 bool sample_is_current(int dir, const struct buf *sample);
 

@@ -3,73 +3,98 @@
 
 #include "engine/local/store/unpublished.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/disk/crc32c.h"
 #include "engine/local/index/metarow.h"
-#include "engine/local/store/storage_stamp.h"
+#include "engine/local/index/pack.h"
+#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 
-struct unpublished {
-    struct profiledb *db;
-    char *prefix;
-    struct map *by_path;     /* owns the files */
-    struct map *by_identity; /* identity_of() -> the last file that had it */
-    int code;
-};
+#define KEY_PREFIX "unlisted file %s/"
 
-static char *identity_of(const char *path, uint64_t size, int64_t mtime_ns)
+/* A file that is saved by a rename, and has no neighbours, departs with each
+ * save. This limits the rows that one path can leave behind. */
+enum { DEPARTURES_MAX = 256 };
+
+static char *key_of(const struct unpublished_file *f)
 {
-    return mem_printf("%" PRIu64 " %" PRId64 " %s", size, mtime_ns,
-                      strrchr(path, '/') + 1);
+    const uint32_t sum = crc32c(0, &f->mtime_ns, sizeof f->mtime_ns);
+
+    return f->state == UNPUBLISHED_DEPARTED
+               ? mem_printf("%s//%u", f->path, (unsigned)(sum % DEPARTURES_MAX))
+               : mem_strdup(f->path);
 }
 
-static void drop(struct unpublished *u, const char *path)
+static char *row_key(const struct unpublished *u,
+                     const struct unpublished_file *f)
 {
-    struct unpublished_file *f = map_remove_text(u->by_path, path);
-    char *identity;
+    char *own = key_of(f), *key = mem_printf("%s%s", u->prefix, own);
 
-    if (f == NULL) {
-        return;
+    free(own);
+    return key;
+}
+
+static void free_file(void *file)
+{
+    struct unpublished_file *f = file;
+
+    if (f != NULL) {
+        buf_close(&f->own);
+        buf_close(&f->neighbours);
+        free(f->path);
+        free(f);
     }
-    identity = identity_of(f->path, f->size, f->mtime_ns);
-    if (map_get_text(u->by_identity, identity) == f) {
-        (void)map_remove_text(u->by_identity, identity);
-    }
-    free(identity);
-    free(f);
 }
 
-static void add(struct unpublished *u, const char *path, uint64_t size,
-                int64_t mtime_ns, uint64_t directory)
+struct unpublished_file *unpublished_add(struct unpublished *u,
+                                         const char *path, uint64_t size,
+                                         int64_t mtime_ns)
 {
-    struct unpublished_file *f = mem_calloc(1, sizeof *f + strlen(path) + 1);
-    char *identity = identity_of(path, size, mtime_ns);
+    struct unpublished_file *f = mem_alloc(sizeof *f);
 
-    f->size = size;
-    f->mtime_ns = mtime_ns;
-    f->directory = directory;
-    memcpy(f->path, path, strlen(path));
-    drop(u, f->path);
-    (void)map_put_text(u->by_path, f->path, f);
-    (void)map_put_text(u->by_identity, identity, f);
-    free(identity);
+    *f = (struct unpublished_file){
+        .path = mem_strdup(path), .size = size, .mtime_ns = mtime_ns};
+    buf_init(&f->own, PACK_MAX);
+    buf_init(&f->neighbours, PACK_MAX);
+    free_file(map_put_text(u->files, path, f));
+    return f;
 }
 
-/* A damaged value costs only the stamp. */
+static void unpack_sample(struct unpack *value, struct buf *out)
+{
+    size_t size = 0;
+    const uint8_t *bytes = unpack_bytes(value, &size);
+
+    (void)buf_append(out, bytes, size);
+}
+
+/* A damaged row still keeps its path private. */
 static void on_row(void *unpublished, const struct profiledb_row *row)
 {
     struct unpublished *u = unpublished;
-    const char *path = (const char *)row->key + strlen(u->prefix);
-    char *rest;
-    const uint64_t size =
-        strtoull(row->is_damaged ? "" : (const char *)row->value, &rest, 10);
-    const int64_t mtime_ns = strtoll(rest, &rest, 10);
+    const char *key = (const char *)row->key + strlen(u->prefix);
+    struct unpack value = {row->value, row->is_damaged ? 0 : row->size, false};
+    struct unpublished_file *f;
+    char *suffix;
 
-    if (*path == '/') {
-        add(u, path, size, mtime_ns, strtoull(rest, NULL, 10));
+    if (*key != '/') {
+        return;
+    }
+    f = unpublished_add(u, key, 0, 0);
+    f->state = (enum unpublished_state)unpack_number(&value);
+    f->is_inferred = unpack_number(&value) != 0;
+    f->size = unpack_number(&value);
+    f->mtime_ns = (int64_t)unpack_number(&value);
+    f->directory_mtime_ns = (int64_t)unpack_number(&value);
+    unpack_sample(&value, &f->own);
+    unpack_sample(&value, &f->neighbours);
+    suffix = strstr(f->path, "//");
+    if (suffix != NULL) {
+        *suffix = '\0';
+        f->state = UNPUBLISHED_DEPARTED;
     }
 }
 
@@ -77,8 +102,7 @@ struct unpublished *unpublished_load(struct profiledb *db, const char *group)
 {
     struct unpublished *u = mem_alloc(sizeof *u);
 
-    *u = (struct unpublished){db, mem_printf("unpublished %s/", group),
-                              map_new(), map_new(), 0};
+    *u = (struct unpublished){db, mem_printf(KEY_PREFIX, group), map_new(), 0};
     u->code = profiledb_each(db, PROFILEDB_META, u->prefix, strlen(u->prefix),
                              on_row, u);
     return u;
@@ -87,87 +111,63 @@ struct unpublished *unpublished_load(struct profiledb *db, const char *group)
 void unpublished_free(struct unpublished *u)
 {
     if (u != NULL) {
-        map_free(u->by_identity, NULL);
-        map_free(u->by_path, free);
+        map_free(u->files, free_file);
         free(u->prefix);
         free(u);
     }
 }
 
-int unpublished_check(const struct unpublished *u)
+void unpublished_store(const struct unpublished *u,
+                       const struct unpublished_file *f)
 {
-    return u->code;
+    char *key = row_key(u, f);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, f->state);
+    pack_number(&value, f->is_inferred);
+    pack_number(&value, f->size);
+    pack_number(&value, (uint64_t)f->mtime_ns);
+    pack_number(&value, (uint64_t)f->directory_mtime_ns);
+    pack_bytes(&value, buf_head(&f->own), buf_length(&f->own));
+    pack_bytes(&value, buf_head(&f->neighbours), buf_length(&f->neighbours));
+    profiledb_put(u->db, PROFILEDB_META, key, strlen(key), buf_head(&value),
+                  buf_length(&value));
+    buf_close(&value);
+    free(key);
 }
 
-void unpublished_put(struct unpublished *u, const char *path,
-                     const struct storage_stamp *stamp, uint64_t directory)
+bool unpublished_is_stored(const struct unpublished *u,
+                           const struct unpublished_file *f)
 {
-    const struct unpublished_file *f = map_get_text(u->by_path, path);
-    char *value;
+    char *key = row_key(u, f);
+    const int rv =
+        profiledb_get(u->db, PROFILEDB_META, key, strlen(key), NULL, NULL);
 
-    if (f != NULL && f->size == stamp->size && f->mtime_ns == stamp->mtime_ns &&
-        f->directory == directory) {
-        return;
-    }
-    value = mem_printf("%" PRIu64 " %" PRId64 " %" PRIu64, stamp->size,
-                       stamp->mtime_ns, directory);
-    metarow_set(u->db, mem_printf("%s%s", u->prefix, path), value);
-    add(u, path, stamp->size, stamp->mtime_ns, directory);
-    free(value);
+    free(key);
+    return rv != P2P_ENOENT;
 }
 
-void unpublished_remove(struct unpublished *u, const char *path)
+void unpublished_store_departed(const struct unpublished *u,
+                                const struct unpublished_file *f)
 {
-    if (map_get_text(u->by_path, path) != NULL) {
-        metarow_set(u->db, mem_printf("%s%s", u->prefix, path), NULL);
-        drop(u, path);
-    }
+    struct unpublished_file departed = *f;
+
+    departed.state = UNPUBLISHED_DEPARTED;
+    unpublished_store(u, &departed);
+}
+
+void unpublished_remove(struct unpublished *u, struct unpublished_file *f)
+{
+    char *key = key_of(f);
+
+    metarow_set(u->db, row_key(u, f), NULL);
+    free_file(map_remove_text(u->files, key));
+    free(key);
 }
 
 void unpublished_forget(struct profiledb *db, const char *group,
                         const char *path)
 {
-    struct unpublished *u = unpublished_load(db, group);
-
-    unpublished_remove(u, path);
-    unpublished_free(u);
-}
-
-bool unpublished_has(const struct unpublished *u, const char *path,
-                     const struct storage_stamp *stamp)
-{
-    char *identity;
-    bool has = map_get_text(u->by_path, path) != NULL;
-
-    if (has || stamp == NULL || map_count(u->by_identity) == 0) {
-        return has;
-    }
-    identity = identity_of(path, stamp->size, stamp->mtime_ns);
-    has = map_get_text(u->by_identity, identity) != NULL;
-    free(identity);
-    return has;
-}
-
-struct unpublished_file *unpublished_find(const struct unpublished *u,
-                                          const char *path)
-{
-    return map_get_text(u->by_path, path);
-}
-
-const struct unpublished_file *
-unpublished_find_twin(const struct unpublished *u,
-                      const struct unpublished_file *f)
-{
-    char *identity = identity_of(f->path, f->size, f->mtime_ns);
-    const struct unpublished_file *last =
-        map_get_text(u->by_identity, identity);
-
-    free(identity);
-    return last != f ? last : NULL;
-}
-
-struct unpublished_file *unpublished_next(const struct unpublished *u,
-                                          size_t *cursor)
-{
-    return map_next(u->by_path, cursor, NULL, NULL);
+    metarow_set(db, mem_printf(KEY_PREFIX "%s", group, path), NULL);
 }

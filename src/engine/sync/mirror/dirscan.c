@@ -75,7 +75,6 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
                             const char *path)
 {
     int watch = dirwatch_add(notify, fd);
-    struct stat status;
 
     if (watch < 0 && errno == ENOSPC && copywatch_yield()) {
         watch = dirwatch_add(notify, fd);
@@ -92,8 +91,7 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
         d->dir_room = d->dir_room * 2 + 16;
         d->dirs = mem_resize(d->dirs, d->dir_room, sizeof *d->dirs);
     }
-    d->dirs[d->dir_count++] = (struct dirscan_dir){
-        mem_strdup(path), watch, fstat(fd, &status) == 0 ? status.st_ino : 0};
+    d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
 }
 
 static void add_mount(struct dirscan *d, const char *path, uint64_t identity)
@@ -195,8 +193,6 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
     const mode_t mode = x->status.st_mode;
     const enum leftout_cause cause = rules_ask(w->rules, x);
 
-    w->d->has_skipped |=
-        S_ISLNK(mode) || (S_ISDIR(mode) && cause != LEFTOUT_NONE);
     /* A frozen directory is watched, to notice the repair of its .p2pignore. */
     w->is_frozen = cause == LEFTOUT_FROZEN && S_ISDIR(mode);
     if (cause != LEFTOUT_NONE && !w->is_frozen) {

@@ -41,7 +41,6 @@ struct dirscan_file {
 struct dirscan_dir {
     char *path; /* relative; "" for the top */
     int watch;  /* dirwatch_add() */
-    uint64_t inode;
 };
 
 /* The top, and each mount point below it. */
@@ -84,7 +83,6 @@ struct dirscan {
     struct leftout left_out;
     bool has_new_findings; /* rules_store_verdicts() */
     struct map *unread;    /* paths whose published content stays; or NULL */
-    bool has_skipped;      /* a directory or symbolic link was left out */
     bool is_partial;    /* the same for all: too many files, or a read error */
     bool is_unwatched;  /* the system allows no more watches */
     bool misses_events; /* a file system such as NFS, which others change */

@@ -83,7 +83,7 @@ bool mirror_unpublished(struct mirror *s, const struct index_row *row,
     if (is_replaced) {
         free(map_put_text(s->refused, path, mem_dup(&why, sizeof why)));
     } else {
-        serve_unpublished_add(s, path, &why.stamp);
+        serve_unpublished_add(s, path, row);
         mirror_work_drop(s, path);
     }
     return true;
@@ -346,8 +346,6 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
                                  s->directory);
     rules_note_folder(profile_db(s->core->profile), s->directory);
     s->unpublished = unpublished_load(profile_db(s->core->profile), s->group);
-    s->missed = map_new();
-    s->inodes = map_new();
     s->changed_rows = map_new();
     s->refused = map_new();
     s->held = map_new();
@@ -385,8 +383,6 @@ void mirror_free(struct mirror *s)
     map_free(s->disks, free);
     free(s->disks_prefix);
     unpublished_free(s->unpublished);
-    map_free(s->missed, NULL);
-    map_free(s->inodes, free);
     map_free(s->changed_rows, free);
     map_free(s->refused, free);
     map_free(s->held, free);

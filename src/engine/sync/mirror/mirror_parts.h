@@ -78,8 +78,6 @@ struct mirror {
     const char *away_cause;   /* that reason as a keyword for scripts */
 
     struct unpublished *unpublished; /* of the group */
-    struct map *missed; /* set: their names and stamps, if a scan lacks them */
-    struct map *inodes; /* path of a directory -> uint64_t, as last scanned */
 
     struct map *refused; /* path -> struct mirror_refusal */
     struct map *held;    /* path -> struct mirror_hold */

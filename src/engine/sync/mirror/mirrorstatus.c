@@ -16,6 +16,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_parts.h"
@@ -368,6 +369,7 @@ static void add_served(const struct mirror *s, struct rows *list)
     } else {
         add_unserved_files(s, list);
     }
+    serve_unpublished_add_status(s, list);
     add_lost_files(s, list);
 }
 

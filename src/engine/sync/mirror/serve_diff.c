@@ -310,7 +310,8 @@ static void share(struct mirror *s, const struct dirscan_file *file,
     const bool is_returned =
         download != NULL && strcmp(download->group, s->group) == 0;
     const enum leftout_cause cause = rules_judge(&(struct rules_facts){
-        .is_unpublished = serve_unpublished_judge(s, file, row),
+        .is_unpublished = (row == NULL || row->is_withdrawn) &&
+                          serve_unpublished_has(s, file->path),
         .is_published = row != NULL && !is_returned,
         .is_download = download != NULL});
 
@@ -483,9 +484,7 @@ void serve_diff_on_timer(void *mirror)
     release_gone(s);
     if (s->plan.found->paths == NULL) {
         s->planned_ms = loop_now_ms(s->core->loop);
-        if (serve_unpublished_end(s, s->plan.found)) {
-            treewatch_scan(s->watch, NULL, TREEWATCH_GATHER_MS);
-        }
+        serve_unpublished_end(s, s->plan.found);
     }
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
@@ -505,7 +504,6 @@ static void begin_whole(struct mirror *s, struct dirscan *found)
     s->problem.code = s->full.code = 0;
     s->is_count_stale = false;
     check_disks(s);
-    serve_unpublished_begin(s, found);
     mirroranswer_count(&s->answer, found);
 }
 
@@ -529,8 +527,8 @@ void serve_diff_on_scan(void *mirror, struct dirscan *found)
     for (size_t i = 0; i < found->mount_count; i++) {
         (void)place_served_get(s->disks, found->mounts[i].path);
     }
-    if (!is_whole &&
-        (!disks_agree(s, found) || serve_unpublished_is_missed(s, found))) {
+    if (!serve_unpublished_begin(s, found) ||
+        (!is_whole && !disks_agree(s, found))) {
         treewatch_scan(s->watch, NULL, 0);
         treewatch_go_on(s->watch);
         return;
@@ -538,7 +536,6 @@ void serve_diff_on_scan(void *mirror, struct dirscan *found)
     if (found->has_new_findings) {
         core_touch_status(s->core);
     }
-    serve_unpublished_note_scan(s, found);
     s->plan.found = found;
     s->plan.known = bitfield_new((uint32_t)found->file_count);
     dirscan_forget_gone(found, s->refused, free);

@@ -3,76 +3,78 @@
 
 #include "engine/sync/mirror/serve_unpublished.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/unpublished.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/mirror/mirror_parts.h"
+#include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/pending/original.h"
 #include "msgq/command.h"
+#include "msgq/status.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/name_escape.h"
 
-/* A directory that is renamed during a scan can escape that scan. */
-enum { MISSES_WHEN_GONE = 2 };
-
-void serve_unpublished_note_scan(struct mirror *s, const struct dirscan *found)
+static struct unpublished_file *find(const struct mirror *s, const char *path)
 {
-    if (found->paths == NULL) {
-        map_free(s->inodes, free);
-        s->inodes = map_new();
-    }
-    for (size_t i = 0; i < found->dir_count; i++) {
-        const struct dirscan_dir *d = &found->dirs[i];
+    char *absolute = mem_join(s->directory, path);
+    struct unpublished_file *f = map_get_text(s->unpublished->files, absolute);
 
-        free(map_put_text(s->inodes, d->path,
-                          mem_dup(&d->inode, sizeof d->inode)));
-    }
+    free(absolute);
+    return f;
 }
 
-/* The inode of the parent of `path`; 0 if the scans did not find that. */
-static uint64_t directory_of(const struct mirror *s, const char *path)
+/* Returns NULL if the file lies elsewhere, or has departed. */
+static const char *path_of(const struct mirror *s,
+                           const struct unpublished_file *f)
 {
-    const char *slash = strrchr(path, '/');
-    const uint64_t *inode =
-        map_get(s->inodes, path, slash != NULL ? (size_t)(slash - path) : 0);
+    const size_t length = strlen(s->directory);
+    const bool is_inside =
+        strncmp(f->path, s->directory, length) == 0 && f->path[length] == '/';
 
-    return inode != NULL ? *inode : 0;
+    return is_inside && f->state != UNPUBLISHED_DEPARTED ? f->path + length + 1
+                                                         : NULL;
 }
 
 void serve_unpublished_add(struct mirror *s, const char *path,
-                           const struct storage_stamp *stamp)
+                           const struct index_row *row)
 {
     char *absolute = mem_join(s->directory, path);
 
-    unpublished_put(s->unpublished, absolute, stamp, directory_of(s, path));
+    unpublished_store(s->unpublished,
+                      unpublished_add(s->unpublished, absolute, row->size,
+                                      row->stamp.mtime_ns));
     free(absolute);
+    /* The file may have moved, so new files wait for a scan that seeks it. */
+    if (s->plan.found != NULL) {
+        s->plan.file_cursor = s->plan.found->file_count;
+    }
+    if (s->watch != NULL) {
+        treewatch_scan(s->watch, NULL, 0);
+    }
 }
 
 bool serve_unpublished_has(const struct mirror *s, const char *path)
 {
-    char *absolute = mem_join(s->directory, path);
-    const bool has = unpublished_has(s->unpublished, absolute, NULL);
-
-    free(absolute);
-    return has;
+    return find(s, path) != NULL;
 }
 
 bool serve_unpublished_take(struct mirror *s, const char *path)
 {
-    char *absolute = mem_join(s->directory, path);
-    const bool has = unpublished_has(s->unpublished, absolute, NULL);
+    struct unpublished_file *f = find(s, path);
 
-    unpublished_remove(s->unpublished, absolute);
-    free(absolute);
-    return has;
+    if (f == NULL) {
+        return false;
+    }
+    unpublished_remove(s->unpublished, f);
+    core_touch_status(s->core);
+    return true;
 }
 
 void serve_unpublished_forget(struct core *c, const struct command *command)
@@ -83,119 +85,6 @@ void serve_unpublished_forget(struct core *c, const struct command *command)
     }
 }
 
-static const char *relative(const struct mirror *s,
-                            const struct unpublished_file *f)
-{
-    const char *path = f->path + strlen(s->directory);
-
-    return path + (*path == '/');
-}
-
-static bool is_missed(const struct mirror *s, const struct dirscan *found,
-                      const struct unpublished_file *f)
-{
-    const char *path;
-
-    if (!mounts_is_below(f->path, s->directory)) {
-        return false;
-    }
-    path = relative(s, f);
-    return dirscan_find(found, path) == NULL &&
-           !dirscan_may_hold(found, path) &&
-           !place_served_is_away(s->disks, path);
-}
-
-bool serve_unpublished_is_missed(const struct mirror *s,
-                                 const struct dirscan *found)
-{
-    const struct unpublished_file *f;
-    size_t cursor = 0;
-
-    do {
-        f = unpublished_next(s->unpublished, &cursor);
-    } while (f != NULL && (f->misses > 0 || !is_missed(s, found, f)));
-    return f != NULL;
-}
-
-/* Has a slash, so that it equals no file's name. */
-static char *stamp_key(uint64_t size, int64_t mtime_ns)
-{
-    return mem_printf("%" PRIu64 "/%" PRId64, size, mtime_ns);
-}
-
-static void note_missed(struct mirror *s, const struct unpublished_file *f)
-{
-    char *key = stamp_key(f->size, f->mtime_ns);
-
-    (void)map_put_text(s->missed, key, s);
-    (void)map_put_text(s->missed, strrchr(f->path, '/') + 1, s);
-    free(key);
-}
-
-void serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
-{
-    struct unpublished_file *f;
-    size_t cursor = 0;
-
-    while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
-        f->misses = is_missed(s, found, f) ? f->misses + 1 : 0;
-        if (f->misses > 0) {
-            note_missed(s, f);
-        }
-    }
-}
-
-/* Whether the file's directory is still at its path. Another directory of that
- * name does not count. */
-static bool has_directory(const struct mirror *s,
-                          const struct unpublished_file *f)
-{
-    const char *path = relative(s, f);
-    const uint64_t now = directory_of(s, path);
-
-    if (strchr(path, '/') == NULL) {
-        return true;
-    }
-    return now != 0 && (f->directory == 0 || f->directory == now);
-}
-
-/* A file whose directory is missing too may lie where scans do not look: below
- * a hidden or ignored name, or behind a link. */
-static bool has_left(const struct mirror *s, const struct dirscan *found,
-                     const struct unpublished_file *f)
-{
-    return f->misses >= MISSES_WHEN_GONE &&
-           (!found->has_skipped || has_directory(s, f));
-}
-
-/* Whether the file was found, and stored, under another path. */
-static bool has_moved(const struct mirror *s, const struct unpublished_file *f)
-{
-    const struct unpublished_file *twin =
-        unpublished_find_twin(s->unpublished, f);
-
-    return f->misses > 0 && twin != NULL && twin->misses == 0;
-}
-
-bool serve_unpublished_end(struct mirror *s, const struct dirscan *found)
-{
-    const struct unpublished_file *f;
-    size_t cursor = 0;
-    bool is_unsure = false;
-
-    map_free(s->missed, NULL);
-    s->missed = map_new();
-    while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
-        if (has_left(s, found, f) || has_moved(s, f)) {
-            unpublished_remove(s->unpublished, f->path);
-        } else if (f->misses > 0) {
-            note_missed(s, f);
-            is_unsure |= f->misses < MISSES_WHEN_GONE;
-        }
-    }
-    return is_unsure;
-}
-
 void serve_unpublished_note_row(struct mirror *s, const char *path,
                                 const struct index_row *row)
 {
@@ -203,65 +92,89 @@ void serve_unpublished_note_row(struct mirror *s, const char *path,
         (void)serve_unpublished_take(s, path);
     } else if (!row->is_retired && original_newer(s->core, row) == NULL &&
                !serve_unpublished_has(s, path)) {
-        const struct storage_stamp stamp = location_row_stamp(row);
-
-        serve_unpublished_add(s, path, &stamp);
+        serve_unpublished_add(s, path, row);
     }
 }
 
-/* Whether `file` may be a missed one that was moved and edited, or renamed. */
-static bool resembles_missed(const struct mirror *s, const char *absolute,
-                             const struct dirscan_file *file)
+static bool is_missed(const struct mirror *s, const struct dirscan *found,
+                      const struct unpublished_file *f)
 {
-    char *key = stamp_key(file->stamp.size, file->stamp.mtime_ns);
-    const bool does =
-        map_get_text(s->missed, key) != NULL ||
-        map_get_text(s->missed, strrchr(absolute, '/') + 1) != NULL;
+    const char *path = path_of(s, f);
 
-    free(key);
-    return does;
+    return path != NULL &&
+           (f->state == UNPUBLISHED_LEFT || f->state == UNPUBLISHED_VANISHED) &&
+           dirscan_find(found, path) == NULL &&
+           !dirscan_may_hold(found, path) &&
+           !place_served_is_away(s->disks, path);
 }
 
-/* If a new directory has taken the name of the parent of `f`, `file` is
- * probably another file than `f`. Before it takes the row, keep `f` as a missed
- * file, under a hidden path that no scan finds. */
-static void keep_displaced(struct mirror *s, const struct unpublished_file *f,
-                           const struct dirscan_file *file)
+bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
 {
-    const struct storage_stamp stamp = {.size = f->size,
-                                        .mtime_ns = f->mtime_ns};
-    char *hidden;
+    struct unpublished *u = unpublished_load(s->unpublished->db, s->group);
+    const struct unpublished_file *f;
+    size_t cursor = 0;
 
-    if (has_directory(s, f) ||
-        unpublished_find_twin(s->unpublished, f) != NULL ||
-        (f->size == file->stamp.size && f->mtime_ns == file->stamp.mtime_ns)) {
-        return;
+    if (u->code < 0) {
+        unpublished_free(u);
+        return false;
     }
-    hidden = mem_printf("%s/.%" PRIu64 "/%s", s->directory, f->directory,
-                        file->path);
-    unpublished_put(s->unpublished, hidden, &stamp, f->directory);
-    unpublished_find(s->unpublished, hidden)->misses = 1;
-    note_missed(s, f);
-    free(hidden);
+    if (map_count(u->files) != map_count(s->unpublished->files)) {
+        core_touch_status(s->core);
+    }
+    unpublished_free(s->unpublished);
+    s->unpublished = u;
+    while ((f = map_next(u->files, &cursor, NULL, NULL)) != NULL) {
+        if ((f->state == UNPUBLISHED_NEW && path_of(s, f) != NULL) ||
+            (found->paths != NULL && is_missed(s, found, f))) {
+            return false;
+        }
+    }
+    return true;
 }
 
-bool serve_unpublished_judge(struct mirror *s, const struct dirscan_file *file,
-                             const struct index_row *row)
+/* A directory that has vanished may lie where scans do not look, and return. */
+void serve_unpublished_end(struct mirror *s, const struct dirscan *found)
 {
-    char *absolute = mem_join(s->directory, file->path);
-    const bool is_published = row != NULL && !row->is_withdrawn;
-    const bool is = !is_published &&
-                    (unpublished_has(s->unpublished, absolute, &file->stamp) ||
-                     resembles_missed(s, absolute, file));
-    const struct unpublished_file *before =
-        unpublished_find(s->unpublished, absolute);
+    struct unpublished_file *f;
+    size_t cursor = 0;
 
-    if (is && before != NULL) {
-        keep_displaced(s, before, file);
+    while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
+        if (!is_missed(s, found, f)) {
+            continue;
+        }
+        if (f->state == UNPUBLISHED_VANISHED) {
+            unpublished_store_departed(s->unpublished, f);
+        }
+        unpublished_remove(s->unpublished, f);
+        core_touch_status(s->core);
     }
-    if (is) {
-        serve_unpublished_add(s, file->path, &file->stamp);
+}
+
+void serve_unpublished_add_status(const struct mirror *s, struct rows *list)
+{
+    const struct unpublished_file *f;
+    size_t cursor = 0;
+
+    while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
+        char *shown;
+
+        if (!f->is_inferred || f->state != UNPUBLISHED_PRESENT ||
+            path_of(s, f) == NULL) {
+            continue;
+        }
+        shown = name_escape_printable(f->path, strlen(f->path));
+        status_add(
+            list,
+            (struct status_entry){
+                .kind = STATUS_UNPUBLISHED,
+                .key = f->path,
+                .group = s->group,
+                .cause = leftout_word(LEFTOUT_MOVED_PRIVATE),
+                .message = mem_printf(
+                    _("%s stays private, since it may be a file that was "
+                      "unpublished. To publish it, share it."),
+                    shown),
+                .command = status_command("share", f->path, s->group, NULL)});
+        free(shown);
     }
-    free(absolute);
-    return is;
 }
