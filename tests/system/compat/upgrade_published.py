@@ -1,0 +1,128 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The first start on a profile of 0.10 publishes nothing new, and withdraws nothing.
+
+The programs of 0.10 publish files that this tree would leave out, and hold back files that it would
+publish: by `share`, under a watch, and with `serve`."""
+import shutil
+from pathlib import Path
+
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed
+from publishlib import contents, do_despite_loss
+from releaselib import release_build
+
+COMMANDS = {'shared': 'share %s club', 'watched': 'share %s club --watch',
+            'served': 'serve %s club'}
+PATTERNS = '2024/taxes/\ndist/*\n/notes.db\n/diary\n/draft\n'
+KEY = '-----BEGIN OPENSSH PRIVATE KEY-----\n%s\n-----END OPENSSH PRIVATE KEY-----\n' % ('A' * 64)
+PUBLIC = {'a.jpg', '2024/b.jpg'}
+IGNORED = {'2024/taxes/return.pdf', 'dist/index.html', 'notes.db', 'diary', 'draft'}
+# 0.10 publishes these, the last two only with `share`.
+EXPOSED = {'deploy/id_ed25519', 'notes.db-wal', 'p2ptui-password', 'diary~', '.trashed-1-c.jpg'}
+
+
+def published(member: Client) -> dict[str, int]:
+    """The size of each file that the group can get, apart from the .p2pignore files."""
+    sizes = {}
+    for name, row in listed(member).items():
+        if name in COMMANDS:
+            sizes.update({name + '/' + path: size for path, size in contents(member, name).items()
+                          if path != '.p2pignore'})
+        else:
+            sizes['served/' + name.replace('--', '/')] = row['size']
+    return sizes
+
+
+class Story:
+    def __init__(self, alice: Client, bob: Client) -> None:
+        self.alice, self.bob = alice, bob
+        self.tops = [Path(alice.home, name) for name in COMMANDS]
+
+    def versions(self) -> dict[str, str]:
+        return {row['name']: row['hash'] for row in self.bob.do('list_files club --fresh')}
+
+    def run_commands(self) -> None:
+        for top in self.tops:
+            do_despite_loss(self.alice, COMMANDS[top.name] % top)
+
+    def publish(self, *paths: str) -> dict[str, int]:
+        """Adds these files to each folder. Their arrival shows that it has been scanned."""
+        added = {}
+        for top in self.tops:
+            fill(str(top), dict.fromkeys(paths, 20))
+            added.update({top.name + '/' + path: 20 for path in paths})
+        do_despite_loss(self.alice, COMMANDS['shared'] % self.tops[0])
+        wait_for(lambda: added.items() <= published(self.bob).items(), 'Bob to see %s' % added)
+        return added
+
+    def expect(self, sizes: dict[str, int], what: str) -> None:
+        difference = sorted(published(self.bob).items() ^ sizes.items())
+        check(not difference, '%s %s' % (what, difference or ''))
+
+    def with_release(self) -> None:
+        for top in self.tops:
+            fill(str(top), dict.fromkeys(PUBLIC | IGNORED | EXPOSED, 10))
+            (top / 'deploy/id_ed25519').write_text(KEY)
+            (top / '.p2pignore').write_text(PATTERNS)
+        self.run_commands()
+        self.alice.do('share %s/draft club' % self.tops[0])
+        for top in self.tops:
+            shutil.copytree(top / '2024', top / 'copy')
+        self.publish('copy/c.jpg')
+        for top in self.tops:
+            (top / '2024').rename(top / 'italy')
+            shutil.rmtree(top / 'dist')
+        self.publish('italy/d.jpg')
+        for top in self.tops:
+            fill(str(top), {'web/index.html': 30})
+        self.publish('web/look.css')
+        paths = published(self.bob)
+        for top in self.tops:
+            exposed = ['deploy/id_ed25519', 'copy/taxes/return.pdf']
+            exposed += sorted(EXPOSED) * (top.name != 'served')
+            held = 'italy/taxes/return.pdf', 'web/index.html'
+            check(all(top.name + '/' + path in paths for path in exposed)
+                  and not any(top.name + '/' + path in paths for path in held),
+                  '0.10 has published the key in "%s", and holds back two files' % top.name)
+
+    def upgrade(self) -> None:
+        sizes, versions = published(self.bob), self.versions()
+        self.alice.do('list')  # its last command gives the exit status
+        self.alice.stop()
+        self.alice.build = None
+        self.alice.start()
+        wait_for(lambda: any(row['cause'] == 'still_published' for row in self.alice.do('status')),
+                 'status to name what is private now')
+        self.run_commands()
+        self.alice.do('share %s/draft club' % self.tops[0])
+        check(self.versions() == versions, 'the first start and `share` make no version')
+        sizes.update(self.publish('later.jpg'))
+        self.expect(sizes, 'the next version adds only the new file')
+
+        for top in self.tops:
+            fill(str(top), dict.fromkeys(['italy/taxes/return.pdf', 'web/index.html'], 40))
+            (top / 'italy').rename(top / 'spain')
+        sizes = {path.replace('/italy/', '/spain/'): size for path, size in sizes.items()}
+        sizes.update(self.publish('spain/e.jpg'))
+        wait_for(lambda: published(self.bob).keys() == sizes.keys(), 'only the rename to arrive')
+        self.expect(sizes, 'what 0.10 held back stays private after an edit and a move')
+
+        for top in self.tops:
+            (top / '.p2pignore').write_text(PATTERNS.replace('dist/*', '!/spain/taxes'))
+            sizes.update({top.name + '/' + path: 40
+                          for path in ('spain/taxes/return.pdf', 'web/index.html')})
+        sizes.update(self.publish('last.jpg'))
+        wait_for(lambda: published(self.bob) == sizes, 'the files that were held back')
+        self.expect(sizes, 'a ! line or the removal of the pattern publishes it')
+
+
+def main() -> None:
+    with Lab() as lab:
+        bob = lab.member('bob', 'club')
+        story = Story(lab.member('alice', 'club', bob, build=release_build()), bob)
+        story.with_release()
+        story.upgrade()
+
+
+run(main)
