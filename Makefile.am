@@ -320,7 +320,7 @@ check-status: $(long_needs)
 	@$(new_seed); $(AM_TESTS_ENVIRONMENT) $(run_python) \
 		$(srcdir)/tests/system/follow/sixty_days.py $$seed 3
 
-# No private file reaches a member or a link, and no follower loses another file.
+# No private file reaches a member or a link, and every other file reaches a follower.
 PRIVATE_SEEDS = 200
 private_model = $(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(run_python) \
 	$(srcdir)/tests/system/sharing/private_model.py

@@ -1,21 +1,22 @@
 # SPDX-License-Identifier: MIT
-"""A folder that its author changes at random, and a model of what is private in it.
+"""A folder that its author changes at random, both on disk and in the model of privacylib.py.
 
-The model matches no patterns. Each pattern is written for one entry, under a name that nothing
-else has, and that entry stays private until the author ends it: she edits the pattern, or renames
-or moves that very entry. Every private file holds a marker."""
+Every private file holds a marker. Each change is recorded as a shell command, which repeats it when
+it is run in the folder."""
 import itertools
+import os
 import random
 import re
 import shutil
-from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Iterator, Optional, TypeVar
+from typing import Callable, TypeVar
+
+from privacylib import (SECRET_DIRECTORIES, SECRET_FILES, UNPUBLISHED, Entry, Pattern, Reason, Scan,
+                        remember_matches, scan, suspect_namesakes)
 
 IGNORE = '.p2pignore'
-SECRET_FILES = '.env', '.env.local', '.netrc', '.pgpass', '.git-credentials'
-SECRET_DIRECTORIES = '.ssh', '.gnupg', '.aws', '.kube', '.password-store'
-UNPUBLISHED = 'unpublished'
+OUTPUT = 'out'  # begins the name of a directory whose entries are all ignored
+THEIRS = 'theirs'  # begins the name of another member's file, which the model leaves alone
 MARKER = re.compile(rb'MARKER-\d+-\d+;')
 T = TypeVar('T')
 
@@ -24,347 +25,528 @@ class Impossible(Exception):
     """The folder has no entry that this step could take."""
 
 
-@dataclass(eq=False)
-class Entry:
-    name: str
-    parent: Optional['Entry']
-    is_directory: bool
-    children: list['Entry'] = field(default_factory=list)
-    lines: list[str] = field(default_factory=list)  # of its .p2pignore, even if that is deleted
-    reason: str = ''  # why this very entry is private
-    marker: bytes = b''
-    moved_to: Optional[Path] = None  # the target of the link that has replaced it
-
-    def upward(self) -> list['Entry']:
-        return [self] + (self.parent.upward() if self.parent else [])
-
-    def walk(self) -> Iterator['Entry']:
-        yield self
-        for child in self.children:
-            yield from child.walk()
-
-    def path_from(self, above: 'Entry') -> str:
-        chain = self.upward()
-        return '/'.join(entry.name for entry in reversed(chain[:chain.index(above)]))
-
-    def is_private(self) -> bool:
-        return any(entry.reason for entry in self.upward())
-
-    def is_behind_link(self) -> bool:
-        return any(entry.moved_to for entry in self.upward())
-
-    def has_child(self, name: str) -> bool:
-        return name in [child.name for child in self.children]
-
-
 class Folder:
+    """The changes of which the steps consist."""
+
     def __init__(self, place: Path, seed: int, has_links: bool) -> None:
         self.place, self.seed, self.has_links = place, seed, has_links
         self.random = random.Random(seed)
         self.numbers = itertools.count(1)
         self.root = Entry('', None, True)
+        self.outside = Entry('', None, True)  # has the directories that have left the folder
         self.top = place / 'first' / 'album'
-        self.top.mkdir(parents=True)
         self.steps: list[str] = []
         self.forbidden: dict[bytes, str] = {}  # markers that nobody may get, and their files
-        self.hidden_names: set[str] = set()  # a new entry of such a name may be held back
-        self.matched_anywhere: set[str] = set()  # names of patterns without a slash
+        self.patterns: list[Pattern] = []
+        self.last_scan: Scan = {}
+        self.scanned_content: dict[Entry, bytes] = {}  # also of the files in private directories
         self.former_names: list[tuple[Entry, str]] = []  # of directories, with their parents
-        self.has_hidden_move = False
-        self.unscanned: list[Entry] = []  # ignored since the last round
-        self.watched: list[Entry] = []  # shared by themselves, which overrides an exclusion
 
     def path(self, entry: Entry) -> Path:
-        return self.top / entry.path_from(self.root)
+        top = self.top if entry.upward()[-1] is self.root else self.place / 'outside'
+        return top / entry.path()
 
-    def say(self, text: str, *entries: Entry) -> None:
-        self.steps.append(text % tuple(entry.path_from(self.root) or '.' for entry in entries))
-
-    def is_due(self, entry: Entry) -> bool:
-        """Whether no rule can hold it back, so that followers must get it."""
-        return not any(one.reason or one.moved_to or one.name in self.hidden_names
-                       or one.name.startswith('.') for one in entry.upward())
-
-    def may_be_withdrawn(self, entry: Entry) -> bool:
-        return any(one.reason or one.name in self.matched_anywhere for one in entry.upward())
-
-    # ---- Choices ----
+    def say(self, command: str, *paths: Path) -> None:
+        self.steps.append(command % tuple(os.path.relpath(path, self.top) for path in paths))
 
     def choose(self, candidates: list[T]) -> T:
         if not candidates:
             raise Impossible()
         return self.random.choice(candidates)
 
-    def entries(self) -> list[Entry]:
-        """Those that the author works on: all below the top that are not behind a link."""
-        return [entry for entry in self.root.walk() if entry.parent and not entry.is_behind_link()]
-
-    def directories(self) -> list[Entry]:
-        return [self.root] + [entry for entry in self.entries() if entry.is_directory]
-
-    def public_directory(self) -> Entry:
-        return self.choose([entry for entry in self.directories() if self.is_due(entry)])
-
-    def parent_of_private(self) -> Entry:
-        return self.choose([entry for entry in self.directories()[1:] if not entry.is_private()
-                            and any(below.reason for below in entry.walk())])
+    def fresh_word(self) -> str:
+        """Seeds share a profile, in which one's names must not be namesakes of another's."""
+        return '%d_%d' % (next(self.numbers), self.seed)
 
     def fresh_name(self, is_directory: bool) -> str:
-        return ('d%d' if is_directory else 'f%d.jpg') % next(self.numbers)
+        return ('d%s' if is_directory else 'f%s.jpg') % self.fresh_word()
 
-    def can_hide(self, entry: Entry) -> bool:
-        return not any(entry in watched.upward() for watched in self.watched)
-
-    # ---- Changes to both the disk and the model ----
-
-    def write(self, entry: Entry, text: bytes) -> None:
+    def write_file(self, path: Path, text: str = '') -> bytes:
         """Each write has another size, since exFAT's times are coarse."""
-        self.path(entry).write_bytes(text.ljust(30 + next(self.numbers), b'.'))
+        number = next(self.numbers)
+        text = text or 'public %d of seed %d' % (number, self.seed)
+        content = text.encode().ljust(30 + number, b'.')
+        path.write_bytes(content)
+        self.say("echo '%s' >%%s" % text, path)
+        return content
+
+    def write_lines(self, directory: Path, lines: list[str]) -> None:
+        """By a rename, because a truncated file would be an edit that clears all patterns."""
+        draft = self.place / 'patterns'
+        draft.write_text(''.join(line + '\n' for line in lines))
+        shutil.move(draft, directory / IGNORE)
+        self.say("printf '%s' >%%s" % ''.join(line + r'\n' for line in lines), directory / IGNORE)
+
+    def rename(self, source: Path, target: Path) -> None:
+        source.rename(target)
+        self.say('mv %s %s', source, target)
 
     def edit(self, entry: Entry) -> None:
-        self.write(entry, b'public %d of seed %d' % (next(self.numbers), self.seed))
+        """The old marker of a private file stays forbidden."""
+        entry.marker = b''
+        if entry.is_private():
+            entry.marker = b'MARKER-%d-%d;' % (self.seed, next(self.numbers))
+            reasons = ', '.join(reason.line for reason in entry.reasons())
+            self.forbidden[entry.marker] = '%s (%s)' % (entry.path(), reasons)
+        entry.content = self.write_file(self.path(entry), entry.marker.decode())
 
     def create(self, parent: Entry, is_directory: bool = False, name: str = '') -> Entry:
+        """A new directory gets one file."""
         entry = Entry(name or self.fresh_name(is_directory), parent, is_directory)
         parent.children.append(entry)
-        self.say('mkdir %s' if is_directory else 'write %s', entry)
         if is_directory:
             self.path(entry).mkdir()
+            self.say('mkdir %s', self.path(entry))
             self.create(entry)
         else:
             self.edit(entry)
         return entry
 
     def remove(self, entry: Entry) -> None:
-        self.say('rm %s', entry)
-        self.path(entry).unlink()
+        path = self.path(entry)
+        self.say('rm -r %s', path)
+        if entry.is_directory:
+            shutil.rmtree(path, ignore_errors=True)
+            if path.exists():  # FUSE keeps an open file under a hidden name
+                path.rename(self.place / ('deleted-' + entry.name + str(len(self.steps))))
+            self.former_names.append((entry.parent, entry.name))
+        else:
+            path.unlink()
         entry.parent.children.remove(entry)
 
     def move(self, entry: Entry, parent: Entry, name: str) -> None:
         if parent.has_child(name):
             raise Impossible()
-        source, before = self.path(entry), entry.path_from(self.root)
+        source = self.path(entry)
         if entry.is_directory:
             self.former_names.append((entry.parent, entry.name))
         entry.parent.children.remove(entry)
         parent.children.append(entry)
-        entry.parent, entry.name, entry.reason = parent, name, ''
-        source.rename(self.path(entry))
-        self.say('mv %s %%s' % before, entry)
+        entry.parent, entry.name = parent, name
+        self.rename(source, self.path(entry))
 
-    def save_patterns(self, owner: Entry) -> None:
-        """By a rename, because a truncated file would be an edit that clears all patterns."""
-        draft = self.place / 'patterns'
-        draft.write_text(''.join(line + '\n' for line in owner.lines))
-        draft.rename(self.path(owner) / IGNORE)
-        self.say('%%s/%s holds: %s' % (IGNORE, ' '.join(owner.lines)), owner)
+    def save_lines(self, owner: Entry) -> None:
+        self.write_lines(self.path(owner), owner.lines)
+        owner.has_ignore_file = True
 
-    def make_private(self, entry: Entry, reason: str) -> None:
-        entry.reason = reason
-        self.hidden_names.add(entry.name)
+    def add_pattern(self, owner: Entry, line: str) -> Pattern:
+        pattern = Pattern(line, owner)
+        owner.patterns.append(pattern)
+        self.patterns.append(pattern)
+        return pattern
+
+    def hold(self, entry: Entry, reason: Reason) -> None:
+        entry.holds.append((reason,))
+        self.update_markers()
+
+    def update_markers(self) -> None:
+        """A file that is no longer private keeps its content, unless a private copy has it too."""
+        files = self.root.files()
+        private = {entry for entry in files if entry.is_private()}
+        in_use = {entry.marker for entry in [*private, *self.outside.files()]}
+        for entry in files:
+            if entry in private:
+                if not entry.marker:
+                    self.edit(entry)
+            elif entry.marker and entry.marker in in_use:
+                self.edit(entry)
+            else:
+                self.forbidden.pop(entry.marker, None)
+                entry.marker = b''
+
+    def note_scan(self, has_top_moved: bool = False) -> None:
+        """The program has seen the folder as it is now, or will before the next change."""
+        remember_matches(self.root, self.patterns)
+        suspect_namesakes(self.last_scan, scan(self.root), has_top_moved)
+        self.last_scan = scan(self.root)
+        self.scanned_content = {entry: entry.content for entry in self.root.files()}
+
+    def read_lines(self, owner: Entry) -> None:
+        path = self.path(owner) / IGNORE
+        if path.exists():
+            owner.lines = path.read_text().splitlines()
+        elif owner.has_ignore_file:
+            owner.lines = []
+        owner.has_ignore_file = path.exists()
+        known = [pattern.line for pattern in owner.patterns if not pattern.has_ended]
+        for line in owner.lines:
+            if line not in known and not line.startswith(('!', '#')):
+                self.add_pattern(owner, line)
+
+    def read_back(self, directory: Entry) -> list[Entry]:
+        """Takes over what an update or a revert has done, and returns the files that it has added.
+        It ends nothing's privacy, and the ! lines that it brings include nothing."""
+        self.read_lines(directory)
+        found = {path.name: path for path in self.path(directory).iterdir()
+                 if not path.name.startswith((IGNORE, THEIRS, '.p2ptui', '.fuse_hidden'))}
+        directory.children = [child for child in directory.children if child.name in found]
+        added = [Entry(name, directory, found[name].is_dir()) for name in sorted(found)
+                 if not directory.has_child(name)]
+        directory.children += added
+        added = [entry for entry in added if not entry.is_directory]
+        for child in directory.children:
+            if child.is_directory:
+                added += self.read_back(child)
+            else:
+                child.content = found[child.name].read_bytes()
+                if child.marker not in child.content:
+                    child.marker = b''
+        return added
+
+
+class RandomFolder(Folder):
+    """The steps that the author takes on her own computer."""
+
+    def __init__(self, place: Path, seed: int, has_links: bool) -> None:
+        super().__init__(place, seed, has_links)
+        self.private_names: list[tuple[str, bool]] = []  # each with whether it is a directory
+        self.link_targets: dict[Entry, Path] = {}
+        self.watched_names: set[str] = set()  # in the paths of subfolders that have a watch
+        # For a private entry that turns up although no directory vanishes: the contents by which
+        # a program can recognise it.
+        self.evidence: dict[Entry, set[bytes]] = {}
+        self.has_hidden_move = False
+        self.has_inclusion = False
+        self.taken: list[str] = []  # the names of the steps
+
+    # ---- Choices ----
+
+    def entries(self) -> list[Entry]:
+        """Those that the author works on: all below the top that are not behind a link."""
+        return [entry for entry in self.root.walk() if entry.parent and not entry.is_behind_link()]
+
+    def files(self) -> list[Entry]:
+        return [entry for entry in self.entries() if not entry.is_directory]
+
+    def directories(self) -> list[Entry]:
+        return [self.root] + [entry for entry in self.entries() if entry.is_directory]
+
+    def public_directories(self) -> list[Entry]:
+        return [entry for entry in self.directories()
+                if entry.is_due() and not entry.name.startswith(OUTPUT)]
+
+    def parents_of_private(self) -> list[Entry]:
+        return [entry for entry in self.directories()[1:] if not entry.is_private()
+                and any(below.own_reasons() for below in entry.walk())]
+
+    def without_links(self, entries: list[Entry]) -> list[Entry]:
+        return [entry for entry in entries if not any(below.is_link for below in entry.walk())]
+
+    def can_hide(self, entry: Entry) -> bool:
+        """A subfolder that has a watch of its own goes on publishing after it is ignored."""
+        return not any(below.name in self.watched_names for below in entry.walk())
+
+    def has_private_name(self, entry: Entry) -> bool:
+        return (entry.name, entry.is_directory) in self.private_names
+
+    # ---- Steps that move, copy and delete directories ----
+
+    def rename_parent(self) -> None:
+        entry = self.choose(self.parents_of_private())
+        prefix = '.' if self.random.random() < 0.1 else ''
+        self.has_hidden_move |= bool(prefix)
+        self.move_entry(entry, entry.parent, prefix + self.fresh_name(True))
+
+    def rename_namesakes_parent(self) -> None:
+        entry = self.choose([one for one in self.public_directories()[1:]
+                             if any(map(self.has_private_name, one.children))])
+        self.move_entry(entry, entry.parent, self.fresh_name(True))
+
+    def move_parent(self) -> None:
+        entry = self.choose(self.parents_of_private())
+        targets = self.directories() if self.can_hide(entry) else self.public_directories()
+        target = self.choose([one for one in targets if entry not in one.upward()])
+        self.move_entry(entry, target, entry.name)
+
+    def reuse_name(self) -> None:
+        """A new directory takes the name that another one had."""
+        present = self.directories()
+        parent, name = self.choose([(parent, name) for parent, name in self.former_names
+                                    if parent in present and not parent.has_child(name)])
+        self.create(parent, True, name)
+
+    def rotate(self) -> None:
+        """As in `mv inbox inbox-2026; mkdir inbox`."""
+        entry = self.choose(self.parents_of_private())
+        name = entry.name
+        self.move_entry(entry, entry.parent, self.fresh_name(True))
+        self.create(entry.parent, True, name)
+
+    def copy_parent(self) -> None:
+        source = self.choose(self.without_links(self.parents_of_private()))
+        parent = self.choose([one for one in self.public_directories() + [source.parent] * 4
+                              if source not in one.upward()])
+        keeps_name = not parent.has_child(source.name) and self.random.random() < 0.5
+        name = source.name if keeps_name else self.fresh_name(True)
+        copy = self.copy_entry(source, parent, name, {})
+        shutil.copytree(self.path(source), self.path(copy), copy_function=shutil.copyfile)
+        self.say('cp -r %s %s', self.path(source), self.path(copy))
+
+    def copy_entry(self, source: Entry, parent: Entry, name: str,
+                   copied: dict[Reason, Reason]) -> Entry:
+        """Only in the model. `copied` maps the patterns of copied directories to their twins."""
+        copy = Entry(name, parent, source.is_directory, content=source.content,
+                     marker=source.marker, lines=[*source.lines],
+                     has_ignore_file=source.has_ignore_file, suspicions={*source.suspicions},
+                     doubts=source.doubts | source.exemptions, exemptions={*source.exemptions})
+        parent.children.append(copy)
+        for pattern in source.patterns:
+            copied[pattern] = self.add_pattern(copy, pattern.line)
+            copied[pattern].has_ended = pattern.has_ended
+        written = [pattern for pattern in copy.matching_patterns() if pattern.is_written()]
+        for hold in source.holds:
+            twins = [copied[reason] for reason in hold if reason in copied]
+            if any(twin in written for twin in twins):
+                copy.holds.append((twins[0],))
+                continue
+            copy.holds.append((*hold, *twins))
+            copy.suspicions.update(hold, twins)
+        if copy.holds:
+            self.evidence[copy] = self.evidence.get(source) or (
+                self.scanned_below(source) | self.published_beside(source))
+        for child in source.children:
+            self.copy_entry(child, copy, child.name, copied)
+        return copy
+
+    def scanned_below(self, entry: Entry) -> set[bytes]:
+        return {self.scanned_content[one] for one in entry.files() if one in self.scanned_content}
+
+    def published_beside(self, entry: Entry) -> set[bytes]:
+        if entry not in self.last_scan or not entry.parent.is_due():
+            return set()
+        return {seen.content for one, seen in self.last_scan.items() if not one.is_directory
+                and seen.parent is self.last_scan[entry].parent and not seen.reasons}
+
+    def require_evidence(self) -> None:
+        """No program can tell a copy from a namesake if its content is new, and so is everything
+        beside it. The same goes for a parent that returns."""
+        seen = scan(self.root)
+        for entry, contents in list(self.evidence.items()):
+            if entry.upward()[-1] is self.outside:
+                continue
+            del self.evidence[entry]
+            present = {one.content for one in entry.files() + entry.parent.children}
+            if entry not in seen or not present & contents:
+                entry.doubt_holds()
+
+    def delete_parent(self) -> None:
+        self.remove(self.choose(self.without_links(self.parents_of_private())))
+
+    def move_out(self) -> None:
+        entry = self.choose(self.without_links(self.parents_of_private()))
+        for below in entry.walk():
+            if below.holds:
+                self.evidence[below] = self.scanned_below(below)
+        self.path(self.outside).mkdir(exist_ok=True)
+        self.say('mkdir -p %s', self.path(self.outside))
+        self.move_entry(entry, self.outside, self.fresh_name(True))
+
+    def move_back(self) -> None:
+        entry = self.choose(self.outside.children)
+        self.move(entry, self.choose(self.public_directories()), entry.name)
+
+    def leave_link(self) -> None:
+        entry = self.choose([one for one in self.directories()[1:]
+                             if self.has_links and not one.is_private()])
+        target = self.link_targets[entry] = self.place / ('disk%d' % next(self.numbers))
+        self.rename(self.path(entry), target)
+        self.path(entry).symlink_to(target)
+        self.say('ln -s "$PWD"/%s %s', target, self.path(entry))
+        entry.is_link = True
+
+    def replace_link(self) -> None:
+        entry = self.choose([one for one in self.root.walk()
+                             if one.is_link and not one.parent.is_behind_link()])
+        self.path(entry).unlink()
+        self.say('rm %s', self.path(entry))
+        self.rename(self.link_targets.pop(entry), self.path(entry))
+        entry.is_link = False
+
+    # ---- Steps with single entries ----
+
+    def move_entry(self, entry: Entry, parent: Entry, name: str) -> None:
+        """A new name ends the entry's own privacy, and so does a move away from a wildcard. The
+        manual does not say that of other moves, or of a served file that was unpublished."""
+        reasons = {reason for hold in entry.holds for reason in hold}
+        keeps_name = name == entry.name
+        is_known_target = parent in self.last_scan and self.last_scan[parent].path == parent.path()
+        self.move(entry, parent, name)
+        entry.holds = []
+        if not keeps_name:
+            entry.suspicions, entry.doubts = set(), entry.doubts & {UNPUBLISHED}
+        for reason in reasons:
+            leaves_wildcard = '*' in reason.line.rsplit('/', 1)[-1] and is_known_target
+            if reason is UNPUBLISHED or (keeps_name and not leaves_wildcard):
+                entry.doubts.add(reason)
+
+    def move_file(self) -> None:
+        """Perhaps into an ignored directory, or out of one."""
+        entry = self.choose([one for one in self.files() if not one.exemptions])
+        self.move_entry(entry, self.choose(self.directories()), entry.name)
+
+    def delete_file(self) -> None:
+        self.remove(self.choose(self.files()))
+
+    def edit_file(self) -> None:
+        self.edit(self.choose(self.files()))
+
+    def edit_private(self) -> None:
+        """Edits all files of a private entry, so that none has the content that a scan saw."""
+        for entry in self.choose([one for one in self.entries() if one.own_reasons()]).files():
+            if not entry.is_behind_link():
+                self.edit(entry)
+
+    def add_to_private(self) -> None:
+        self.create(self.choose([one for one in self.directories() if one.is_private()]))
+
+    def delete_private(self) -> None:
+        self.remove(self.choose(self.without_links([
+            one for one in self.entries() if one.own_reasons() or one.name.startswith(OUTPUT)])))
+
+    def rename_private(self) -> None:
+        entry = self.choose([one for one in self.entries() if one.own_reasons()])
+        self.move_entry(entry, entry.parent, self.fresh_name(entry.is_directory))
+
+    def copy_private(self) -> None:
+        """The copy is published, so the original gets a new marker."""
+        entry = self.choose([one for one in self.files() if one.marker])
+        if sum(one.marker == entry.marker for one in self.root.files() + self.outside.files()) > 1:
+            raise Impossible()
+        parent = self.choose(self.public_directories())
+        copy = Entry(self.fresh_name(False), parent, False, content=entry.content)
+        parent.children.append(copy)
+        shutil.copyfile(self.path(entry), self.path(copy))
+        self.say('cp %s %s', self.path(entry), self.path(copy))
+        del self.forbidden[entry.marker]
+        self.edit(entry)
+
+    def add_directory(self) -> None:
+        self.create(self.choose(self.public_directories()), True)
+
+    def add_namesake(self) -> None:
+        """An unrelated entry with the name of one that is or was private. It may be ignored."""
+        name, is_directory = self.choose(self.private_names)
+        parent = self.choose([one for one in self.public_directories() if not one.has_child(name)])
+        if self.random.random() < 0.5:
+            parent = self.create(parent, True)
+        self.create(parent, is_directory, name)
+
+    # ---- Steps that change patterns ----
 
     def ignore(self, entry: Entry, last: str) -> None:
         """`last` is the part of the pattern that matches the entry's name."""
-        owner = self.random.choice([self.root, self.random.choice(entry.upward()[1:])])
+        owners = entry.upward()[2 if last == '*' else 1:]
+        owner = self.random.choice([self.root, self.random.choice(owners)])
         above = entry.parent.path_from(owner)
-        forms = [last, above + '/' + last]
+        forms = [above + '/' + last] + [last] * (last != '*')
         if above:
             forms += ['/%s/%s' % (above, last), '**/%s/%s' % (entry.parent.name, last)]
         line = self.random.choice(forms)
-        if line == last:
-            self.matched_anywhere.add(entry.name)
         if self.random.random() < 0.25:
             line = line.upper()
         if entry.is_directory and self.random.random() < 0.7:
             line += '/'
         owner.lines.append(line)
-        self.save_patterns(owner)
-        self.make_private(entry, line)
-        self.unscanned.append(entry)
-
-    def update_markers(self) -> None:
-        for entry in self.root.walk():
-            if entry.marker and not entry.is_private():
-                del self.forbidden[entry.marker]
-                entry.marker = b''
-            elif not entry.marker and not entry.is_directory and entry.is_private():
-                self.mark(entry)
-
-    def mark(self, entry: Entry) -> None:
-        entry.marker = b'MARKER-%d-%d;' % (self.seed, next(self.numbers))
-        self.write(entry, entry.marker)
-        self.say('write %s into %%s' % entry.marker.decode(), entry)
-        reasons = ', '.join(one.reason for one in entry.upward() if one.reason)
-        self.forbidden[entry.marker] = '%s (%s)' % (entry.path_from(self.root), reasons)
-
-    def read_back(self, directory: Entry) -> None:
-        """Takes over what a revert has restored and removed. It ends nothing's privacy."""
-        found = {path.name: path for path in self.path(directory).iterdir() if path.name != IGNORE}
-        directory.children = [child for child in directory.children if child.name in found]
-        for name in sorted(found):
-            if not directory.has_child(name) and not name.startswith(('.p2ptui', '.fuse_hidden')):
-                directory.children.append(Entry(name, directory, found[name].is_dir()))
-        for child in directory.children:
-            if child.is_directory:
-                self.read_back(child)
-
-    # ---- Steps that rearrange ----
-
-    def rename_parent(self) -> None:
-        entry = self.parent_of_private()
-        prefix = '.' if self.random.random() < 0.1 else ''
-        self.has_hidden_move |= bool(prefix)
-        self.move(entry, entry.parent, prefix + self.fresh_name(True))
-
-    def move_parent(self) -> None:
-        entry = self.parent_of_private()
-        targets = [one for one in self.directories() if entry not in one.upward()
-                   and (self.can_hide(entry) or self.is_due(one))]
-        self.move(entry, self.choose(targets), entry.name)
-
-    def reuse_name(self) -> None:
-        """A new directory takes the name that another one had."""
-        parent, name = self.choose([(parent, name) for parent, name in self.former_names
-                                    if parent in self.directories() and not parent.has_child(name)])
-        self.create(parent, True, name)
-
-    def rotate(self) -> None:
-        """As in `mv inbox inbox-2026; mkdir inbox`."""
-        entry = self.parent_of_private()
-        name = entry.name
-        self.move(entry, entry.parent, self.fresh_name(True))
-        self.create(entry.parent, True, name)
-
-    def leave_link(self) -> None:
-        entry = self.choose([one for one in self.directories()[1:] if self.has_links
-                             and not one.is_private()])
-        target = self.place / ('disk%d' % next(self.numbers))
-        self.path(entry).rename(target)
-        self.path(entry).symlink_to(target)
-        entry.moved_to = target
-        self.say('move %s away, and leave a link', entry)
-
-    def replace_link(self) -> None:
-        entry = self.choose([one for one in self.root.walk()
-                             if one.moved_to and not one.parent.is_behind_link()])
-        self.path(entry).unlink()
-        entry.moved_to.rename(self.path(entry))
-        entry.moved_to = None
-        self.say('move %s back', entry)
-
-    def delete_ignore_file(self) -> None:
-        owner = self.choose([one for one in self.directories()
-                             if (self.path(one) / IGNORE).exists()])
-        (self.path(owner) / IGNORE).unlink()
-        self.say('rm %s/' + IGNORE, owner)
-
-    def delete_file(self) -> None:
-        self.remove(self.choose([one for one in self.entries() if not one.is_directory]))
-
-    def edit_file(self) -> None:
-        entry = self.choose([one for one in self.entries() if not one.is_directory])
-        if entry.marker:
-            self.write(entry, entry.marker)
-        else:
-            self.edit(entry)
-        self.say('edit %s', entry)
-
-    def move_file(self) -> None:
-        """Perhaps into an ignored directory, or out of one."""
-        entry = self.choose([one for one in self.entries() if not one.is_directory])
-        self.move(entry, self.choose(self.directories()), entry.name)
-
-    def rename_private(self) -> None:
-        entry = self.choose([one for one in self.entries() if one.reason])
-        name = self.fresh_name(entry.is_directory)
-        if entry.reason == UNPUBLISHED:  # it has not left the served directory
-            self.hidden_names.add(name)
-        self.move(entry, entry.parent, name)
-
-    def copy_private(self) -> None:
-        """The copy may be published, so the original gets a new marker."""
-        entry = self.choose([one for one in self.entries() if one.marker])
-        copy = self.create(self.public_directory())
-        shutil.copyfile(self.path(entry), self.path(copy))
-        self.say('cp %s %s', entry, copy)
-        del self.forbidden[entry.marker]
-        self.mark(entry)
-
-    def remove_pattern(self) -> None:
-        owner = self.choose([one for one in self.directories() if one.lines])
-        line = owner.lines.pop(self.random.randrange(len(owner.lines)))
-        self.save_patterns(owner)
-        for entry in self.root.walk():
-            if entry.reason == line:
-                entry.reason = ''
-
-    # ---- Steps that make something private ----
+        self.save_lines(owner)
+        self.add_pattern(owner, line)
+        self.private_names.append((entry.name, entry.is_directory))
 
     def add_ignored(self) -> None:
-        entry = self.create(self.public_directory(), self.random.random() < 0.5)
+        entry = self.create(self.choose(self.public_directories()), self.random.random() < 0.5)
         self.ignore(entry, entry.name)
         if self.random.random() < 0.3:
-            self.add_namesake(entry)
-
-    def add_namesake(self, private: Entry) -> None:
-        """A public entry of the same name, which a rename of the private one must not withdraw."""
-        others = [one for one in self.directories()
-                  if self.is_due(one) and one.name != private.parent.name]
-        if others and private.name not in self.matched_anywhere:
-            self.create(self.choose(others), private.is_directory, private.name)
+            self.add_namesake()
 
     def add_ignored_type(self) -> None:
-        suffix = '.x%d' % next(self.numbers)
-        self.ignore(self.create(self.public_directory(), name='raw' + suffix), '*' + suffix)
+        suffix = '.x' + self.fresh_word()
+        entry = self.create(self.choose(self.public_directories()), name='raw' + suffix)
+        self.ignore(entry, '*' + suffix)
+
+    def add_output(self) -> None:
+        """As with `dist/*`."""
+        name = OUTPUT + self.fresh_word()
+        directory = self.create(self.choose(self.public_directories()), True, name)
+        self.ignore(directory.children[0], '*')
 
     def add_secret(self) -> None:
-        parent = self.public_directory()
+        parent = self.choose(self.public_directories())
         name = self.choose([name for name in SECRET_FILES + SECRET_DIRECTORIES
                             if not parent.has_child(name)])
-        self.make_private(self.create(parent, name in SECRET_DIRECTORIES, name), 'a secret')
+        self.create(parent, name in SECRET_DIRECTORIES, name)
 
     def ignore_published(self) -> None:
-        names = [one.name for one in self.root.walk()]
-        entry = self.choose([one for one in self.entries() if self.is_due(one)
-                             and self.can_hide(one) and names.count(one.name) == 1])
-        # No scan will see these, so they are private only until they leave the ignored directory.
-        for below in self.unscanned:
-            if entry in below.upward():
-                below.reason = ''
-        self.ignore(entry, entry.name)
+        entry = self.choose([one for one in self.entries() if one.is_due() and self.can_hide(one)
+                             and not self.has_private_name(one)])
+        if all(self.can_hide(one) for one in self.root.walk() if one.name == entry.name):
+            self.ignore(entry, entry.name)
 
-    def add_directory(self) -> None:
-        self.create(self.public_directory(), True)
+    def delete_ignore_file(self) -> None:
+        owner = self.choose([one for one in self.directories() if one.has_ignore_file])
+        (self.path(owner) / IGNORE).unlink()
+        self.say('rm %s', self.path(owner) / IGNORE)
+        owner.has_ignore_file = False
+
+    def remove_pattern(self) -> None:
+        pattern = self.choose([one for owner in self.directories() for one in owner.patterns
+                               if one.line in owner.lines and not one.has_ended])
+        pattern.owner.lines.remove(pattern.line)
+        self.save_lines(pattern.owner)
+        pattern.has_ended = True
+
+    def include(self) -> None:
+        """Ends a pattern by a ! line. That is the only way for one that an update has removed."""
+        names = [one.name for one in self.patterns]
+        choices = [(entry, pattern) for entry in self.entries() for pattern in entry.own_reasons()
+                   if isinstance(pattern, Pattern) and pattern.name != '*'
+                   and names.count(pattern.name) == 1]
+        removed = [choice for choice in choices if choice[1].line not in choice[1].owner.lines]
+        entry, pattern = self.choose(removed or choices)
+        namesakes = [one for one in [*self.root.walk(), *self.outside.walk()]
+                     if one.name == entry.name]
+        if not all(pattern.owner in one.upward()[1:] for one in namesakes):
+            raise Impossible()
+        pattern.owner.lines.append('!' + entry.name)
+        self.save_lines(pattern.owner)
+        pattern.has_ended = self.has_inclusion = True
 
     # ---- Rounds ----
 
-    def take(self, count: int, steps: dict) -> None:
+    def take(self, count: int, steps: dict[Callable[[], None], int]) -> None:
         """`steps` has the weight of each step."""
         while count > 0:
+            step, = self.random.choices(list(steps), list(steps.values()))
             try:
-                self.random.choices(list(steps), list(steps.values()))[0]()
+                step()
+                self.taken.append(step.__name__)
+                count -= 1
             except Impossible:
-                continue
+                pass
             self.update_markers()
-            count -= 1
 
     def add_private(self, count: int) -> None:
-        self.take(count, {self.add_ignored: 6, self.add_ignored_type: 3, self.add_secret: 2,
-                          self.ignore_published: 1, self.add_directory: 1})
+        self.take(count, {self.add_ignored: 6, self.add_ignored_type: 3, self.add_output: 2,
+                          self.add_secret: 2, self.ignore_published: 1, self.add_directory: 1})
 
     def fill(self) -> None:
+        self.top.mkdir(parents=True, exist_ok=True)
         self.create(self.create(self.root, True), True)
         self.create(self.root, True)
         self.create(self.root)
         self.add_private(4)
 
     def change(self) -> None:
-        """New private entries come last: no program can know of one that has left its pattern
-        before any scan saw it."""
-        self.unscanned = []
-        self.take(self.random.randint(1, 3), {
-            self.rename_parent: 6, self.move_parent: 4, self.reuse_name: 1, self.rotate: 1,
-            self.leave_link: 2, self.replace_link: 2, self.delete_ignore_file: 4,
-            self.delete_file: 1, self.edit_file: 1, self.move_file: 1, self.rename_private: 1,
-            self.copy_private: 1, self.remove_pattern: 1, self.add_directory: 1})
+        """New private entries come last, since a pattern holds only what a scan has seen."""
+        has_removed_line = any(one.line not in one.owner.lines and not one.has_ended
+                               for one in self.patterns)
+        self.take(self.random.randint(1, 4), {
+            self.rename_parent: 6, self.move_parent: 4, self.copy_parent: 3, self.reuse_name: 1,
+            self.rotate: 1, self.delete_parent: 1, self.move_out: 1, self.move_back: 4,
+            self.leave_link: 2, self.replace_link: 3, self.rename_namesakes_parent: 2,
+            self.move_file: 1, self.delete_file: 1, self.edit_file: 1, self.edit_private: 4,
+            self.add_to_private: 1, self.delete_private: 2, self.rename_private: 1,
+            self.copy_private: 1, self.add_directory: 1, self.add_namesake: 4,
+            self.delete_ignore_file: 4, self.remove_pattern: 1,
+            self.include: 4 if has_removed_line else 1})
         self.add_private(self.random.randint(0, 1))
+        self.require_evidence()
+        self.update_markers()
