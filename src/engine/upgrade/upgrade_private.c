@@ -131,7 +131,9 @@ static void convert_nested(void *db, const struct profiledb_row *row)
         char *path = mem_printf("%.*s/%.*s", (int)(key_end - key), key,
                                 (int)(end - value), value);
 
-        lastnested_store_text(db, path, end + 2);
+        lastnested_store_text_of(db, path, end + 2,
+                                 diskping_answers(path, DISKPING_SPIN_UP) ? path
+                                                                          : "");
         free(path);
     }
 }
@@ -190,15 +192,25 @@ static void note_holding(void *folders, const struct profiledb_row *row)
     }
 }
 
-/* If a folder's disk is missing, only its findings name what it held back. */
+/* If a folder's disk was missing, only its findings tell what it held back, and
+ * there are at most ten. A damaged record holds back all that is unpublished in
+ * its directory. */
 static void convert_finding(void *conversion, const struct profiledb_row *row)
 {
+    const struct private_conversion *v = conversion;
     const char *path;
-    char *top = read_finding(row, &path);
+    char *top = read_finding(row, &path), *full, *slash;
+    struct private_record *record;
 
-    if (top != NULL) {
-        add_unknown(conversion, mem_join(top, path));
+    if (top == NULL) {
+        return;
     }
+    full = mem_join(top, path);
+    slash = strrchr(full, '/');
+    *slash = '\0';
+    record = private_record_get(v->records->present, full);
+    record->is_damaged |= map_get_text(record->entries, slash + 1) == NULL;
+    free(full);
     free(top);
 }
 
@@ -285,8 +297,8 @@ static void convert_places(struct private_conversion *v,
 }
 
 /* An entry that came from another folder had no row of its own. */
-static void find_carried(struct private_conversion *v, const char *directory,
-                         unsigned depth, struct map *folders)
+static void find_moved_in(struct private_conversion *v, const char *directory,
+                          unsigned depth, struct map *folders)
 {
     DIR *list = depth <= MANIFEST_DEPTH_MAX ? open_directory(directory) : NULL;
     const struct dirent *entry;
@@ -301,7 +313,7 @@ static void find_carried(struct private_conversion *v, const char *directory,
         if (!is_dots(entry->d_name) && is_directory(list, entry->d_name)) {
             char *below = mem_join(directory, entry->d_name);
 
-            find_carried(v, below, depth + 1, folders);
+            find_moved_in(v, below, depth + 1, folders);
             free(below);
         }
     }
@@ -325,7 +337,7 @@ static void convert_directories(struct private_conversion *v)
     }
     for (cursor = 0;
          (top = map_next(v->holding, &cursor, NULL, NULL)) != NULL;) {
-        find_carried(v, top, 0, folders);
+        find_moved_in(v, top, 0, folders);
     }
     map_free(folders, free_rules);
 }
@@ -333,6 +345,7 @@ static void convert_directories(struct private_conversion *v)
 /* The next scan may be months away, and a move before it needs samples. */
 static void store_records(const struct private_conversion *v)
 {
+    struct profiledb_batch *batch = profiledb_batch_new();
     struct private_record *record;
     size_t cursor = 0;
 
@@ -344,8 +357,9 @@ static void store_records(const struct private_conversion *v)
             private_record_sample(record, dirfd(list));
             closedir(list);
         }
-        private_record_store(v->db, PRIVATE_RECORDS, record, record);
+        private_record_store(batch, PRIVATE_RECORDS, record, record);
     }
+    profiledb_submit(v->db, batch);
 }
 
 /* ---- The step ------------------------------------------------------------ */

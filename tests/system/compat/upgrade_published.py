@@ -117,12 +117,40 @@ class Story:
         self.expect(sizes, 'a ! line or the removal of the pattern publishes it')
 
 
+def from_another_folder(lab: Lab, bob: Client) -> None:
+    """0.10 has no row for these entries, and names only ten of them in its findings."""
+    carol = lab.member('carol', 'club', bob, build=release_build())
+    raws = ['%d.raw' % n for n in range(12)]
+    names = 'present', 'unplugged'
+    old = Path(fill(lab.path('old'), {'%s/%s' % (name, file): 10 for name in names + ('later',)
+                                      for file in ['a.jpg', *raws]}))
+    (old / '.p2pignore').write_text('*.raw\n')
+    carol.do('share %s club' % old)
+    tops = [Path(fill(lab.path(name), {'b.jpg': 10})) for name in names]
+    for top in tops:
+        (old / top.name).rename(top / 'trip')
+        carol.do('share %s club' % top)
+    carol.stop()
+    away = tops[1].rename(lab.path('away'))
+    carol.build = None
+    carol.start()
+    carol.do('list')
+    away.rename(tops[1])
+    tops.append(Path(fill(lab.path('later'), {'b.jpg': 10})))
+    (old / 'later').rename(tops[2] / 'trip')
+    for top in tops:
+        carol.do('share %s club' % top)
+        check(contents(carol, top.name).keys() == {'b.jpg', 'trip/a.jpg'},
+              'the directory that came from another folder stays private: ' + top.name)
+
+
 def main() -> None:
     with Lab() as lab:
         bob = lab.member('bob', 'club')
         story = Story(lab.member('alice', 'club', bob, build=release_build()), bob)
         story.with_release()
         story.upgrade()
+        from_another_folder(lab, bob)
 
 
 run(main)

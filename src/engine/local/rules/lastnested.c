@@ -172,7 +172,7 @@ static size_t path_length(const struct last_patterns *row)
 }
 
 /* Only the paths in `among` count. If that is NULL, the source must have lost
- * its file: while it has one, leaving it out of a copy is a choice. */
+ * its file; otherwise the user has left it out of a copy on purpose. */
 static bool is_source(const struct rules *r, const struct rules_directory *d,
                       const struct last_patterns *row, const struct map *among)
 {
@@ -292,7 +292,7 @@ void lastnested_store_directory(struct rules *r,
     const int dir = directories_open_at(r, d->absolute);
     const bool is_sampled = old != NULL && buf_length(&old->sample) > 0;
 
-    /* Until a search has used the old sample, it is the only evidence. */
+    /* A later walk may still need the old sample, to find a moved directory. */
     if (is_sampled && (!is_search || sample_is_current(dir, &old->sample))) {
         if (!text_equal(old->text, text)) {
             store(r->setup.db, mem_printf(KEY_PREFIX "%s", d->absolute), text,
@@ -304,8 +304,7 @@ void lastnested_store_directory(struct rules *r,
     fd_close(dir);
 }
 
-/* The row of the folder's top is only an owner's sample for moved_pattern.c, or
- * belongs to an enclosing folder. */
+/* A scan of the folder around it decides whether the top has left. */
 static bool has_left(struct rules *r, const struct last_patterns *row)
 {
     const char *inside = directories_inside(r, row->key);

@@ -5,6 +5,7 @@
 
 #include "engine/local/rules/rules_internal.h"
 
+#include "engine/local/index/profiledb.h"
 #include "engine/local/rules/enclosing.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
@@ -45,8 +46,12 @@ void rules_store_patterns(struct rules *r, bool is_whole)
         return;
     }
     if (sees_files) {
+        /* A moved entry leaves one row and enters another, in one commit. */
+        r->batch = profiledb_batch_new();
         unpublished_search_store(r, is_whole);
-        moved_store(r, is_search);
+        moved_store(r, is_whole, is_search);
+        profiledb_submit(r->setup.db, r->batch);
+        r->batch = NULL;
     }
     replaced_lines_store_moved(r);
     lastnested_store(r, is_search);

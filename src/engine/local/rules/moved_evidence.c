@@ -25,13 +25,6 @@ struct evidence {
     struct sample_match own, neighbours; /* found in `dir` */
 };
 
-/* The last result of compare_entries(). */
-struct record_comparison {
-    const struct private_record *record;
-    const struct rules_directory *directory;
-    struct sample_match entries;
-};
-
 /* ---- The old place ------------------------------------------------------- */
 
 static bool has_any_entry(int dir, const struct private_record *record)
@@ -118,7 +111,10 @@ static struct sample_match compare_entries(const struct evidence *c)
     return total;
 }
 
-/* Whether the directory looks like the recorded one as a whole. */
+/* Whether the directory looks like the recorded one as a whole. The entry's own
+ * content is not enough, since a copy of the entry alone is published. Nor are
+ * names, which unrelated projects share. A published directory needs both kinds
+ * of content, because it may be an old copy that has gone its own way. */
 static bool has_same_files(const struct evidence *c,
                            const struct sample_match *entries)
 {
@@ -143,15 +139,13 @@ static bool has_same_files(const struct evidence *c,
 static const struct sample_match *entries_in(const struct evidence *c,
                                              const struct rules_directory *d)
 {
-    struct record_comparison *last = c->r->last_comparison;
+    struct private_record *record = c->h->record;
 
-    if (last == NULL) {
-        last = c->r->last_comparison = mem_calloc(1, sizeof *last);
+    if (record->compared_with != d) {
+        record->compared_with = d;
+        record->comparison = compare_entries(c);
     }
-    if (last->record != c->record || last->directory != d) {
-        *last = (struct record_comparison){c->record, d, compare_entries(c)};
-    }
-    return &last->entries;
+    return &record->comparison;
 }
 
 /* ---- Deciding ------------------------------------------------------------ */
@@ -168,7 +162,7 @@ static bool fits_new_entry(const struct evidence *c,
     if (has_same_files(c, entries)) {
         return true;
     }
-    /* This leaves the disks of other folders alone. */
+    /* Do not touch the old path without a reason: its disk may hang. */
     if (!has_content && !is_first) {
         return false;
     }
@@ -195,8 +189,8 @@ static bool fits_published_entry(const struct evidence *c)
     return false;
 }
 
-/* An ignored entry may still be published with its old content. That must not
- * end the privacy of its changes. */
+/* If the recorded entry is itself published with its old content, that content
+ * proves nothing: its later changes must stay private. */
 static bool has_public_content(struct rules *r, const struct private_entry *h,
                                const char *path)
 {

@@ -111,8 +111,8 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
     }
     owner = load_owner(r, out->owner);
     out->line = find_line(owner, h);
-    /* A directory that has left an unchanged owner is no new owner, however
-     * alike the two are. */
+    /* The owner still has the pattern, so the entry's directory was moved out
+     * of it, however much its new parent resembles the owner. */
     if (out->line != NULL && has_file(owner) &&
         !directories_exists(r, h->record->path)) {
         return true;
@@ -123,6 +123,23 @@ bool moved_pattern_find(struct rules *r, const struct private_entry *h,
     return out->line != NULL || !has_file(owner) || !is_in_place(r, out->owner);
 }
 
+/* Returns the new directories with patterns that the finished walk has met. */
+static const struct map *list_new_owners(struct rules *r)
+{
+    struct rules_directory *d;
+    size_t cursor = 0;
+
+    if (r->new_owners == NULL) {
+        r->new_owners = map_new();
+        while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+            if (d->text != NULL && directories_is_new(r, d)) {
+                (void)map_put_text(r->new_owners, d->path, d);
+            }
+        }
+    }
+    return r->new_owners;
+}
+
 /* Returns the directory that the owner has become, or NULL. It has the pattern
  * still, or else the owner's files. */
 static const struct rules_directory *
@@ -131,10 +148,7 @@ find_new_owner(struct rules *r, const struct private_entry *h)
     const struct rules_directory *d, *edited = NULL;
     size_t cursor = 0;
 
-    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
-        if (d->text == NULL || !directories_is_new(r, d)) {
-            continue;
-        }
+    while ((d = map_next(list_new_owners(r), &cursor, NULL, NULL)) != NULL) {
         if (find_line(d, h) != NULL) {
             return d;
         }

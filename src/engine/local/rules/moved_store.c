@@ -36,7 +36,7 @@ static void follow_owners(struct rules *r, struct private_record *record,
 /* ---- Departures ---------------------------------------------------------- */
 
 /* Whether any sampled file shows that this is still the recorded directory. */
-static bool is_same_directory(int dir, const struct private_record *old)
+static bool has_sampled_file(int dir, const struct private_record *old)
 {
     const struct private_entry *h;
     size_t cursor = 0;
@@ -56,7 +56,7 @@ static void store_departed(struct rules *r, int dir,
                            const struct private_record *old)
 {
     struct private_record *departed = private_record_new(old->path);
-    const bool is_whole = !is_same_directory(dir, old);
+    const bool is_whole = !has_sampled_file(dir, old);
     const struct private_entry *h;
     bool has_sample = false;
     size_t cursor = 0;
@@ -75,7 +75,7 @@ static void store_departed(struct rules *r, int dir,
     }
     if (has_sample) {
         follow_owners(r, departed, false);
-        private_record_store(r->setup.db, PRIVATE_RECORDS, departed, NULL);
+        private_record_store(r->batch, PRIVATE_RECORDS, departed, NULL);
     }
     private_record_free(departed);
 }
@@ -96,11 +96,12 @@ static void revise(struct rules *r, const struct private_record *old)
         }
     }
     follow_owners(r, now, false);
-    private_record_store(r->setup.db, PRIVATE_RECORDS, now, old);
+    private_record_store(r->batch, PRIVATE_RECORDS, now, old);
     private_record_free(now);
 }
 
-/* A folder that has moved takes along the patterns of records elsewhere. */
+/* Revise this folder's departed records. If the folder has moved, any record
+ * may name its former path as the owner. */
 static void revise_absent(struct rules *r, const struct map *records)
 {
     const struct private_record *record;
@@ -145,7 +146,8 @@ static void take_over(struct rules *r, int dir, struct private_record *now,
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
         struct private_entry *met = map_get_text(now->entries, h->name);
 
-        /* A pattern that matches it here now does not end an older hold. */
+        /* A moved entry stays tied to its first pattern, even if another one
+         * matches it here. */
         if (met != NULL && met->origin == NULL && h->origin != NULL &&
             is_still_hidden(r, dir, h)) {
             private_record_remove(now, met);
@@ -163,10 +165,8 @@ static void take_over(struct rules *r, int dir, struct private_record *now,
 }
 
 static void store_directory(struct rules *r, struct private_record *now,
-                            bool is_search)
+                            const struct private_record *old, bool is_search)
 {
-    const struct private_record *old =
-        map_get_text(r->records->present, now->path);
     const int dir = directories_open_at(r, now->path);
 
     if (dir < 0 && directories_exists(r, now->path)) { /* it is unreadable */
@@ -178,14 +178,14 @@ static void store_directory(struct rules *r, struct private_record *now,
     if (old != NULL && is_search) {
         store_departed(r, dir, old);
     }
-    /* Until a search has used the old samples, they are the only evidence. */
+    /* A later walk may still need the old samples, to find a moved entry. */
     if (old == NULL || is_search || buf_length(&old->neighbours) == 0) {
         private_record_sample(now, dir);
     }
     if (is_search) {
         follow_owners(r, now, true);
     }
-    private_record_store(r->setup.db, PRIVATE_RECORDS, now, old);
+    private_record_store(r->batch, PRIVATE_RECORDS, now, old);
     fd_close(dir);
 }
 
@@ -259,7 +259,7 @@ static void store_namesakes(struct rules *r)
     map_free(names, NULL);
 }
 
-void moved_store(struct rules *r, bool is_search)
+void moved_store(struct rules *r, bool is_whole, bool is_search)
 {
     const struct private_records *all = moved_records(r);
     struct private_record *record;
@@ -283,7 +283,13 @@ void moved_store(struct rules *r, bool is_search)
     }
     for (cursor = 0;
          (record = map_next(r->records_now, &cursor, NULL, NULL)) != NULL;) {
-        store_directory(r, record, is_search);
+        const struct private_record *old =
+            map_get_text(all->present, record->path);
+
+        /* Only a whole walk meets all that a damaged record may have held. */
+        if (old == NULL || !old->is_damaged || is_whole) {
+            store_directory(r, record, old, is_search);
+        }
     }
     if (is_search) {
         store_namesakes(r);

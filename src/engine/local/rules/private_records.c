@@ -217,12 +217,13 @@ static uint32_t pack_record(const struct private_record *record,
 static bool is_stored_as(const struct private_record *old,
                          const struct buf *value)
 {
-    return old != NULL && buf_length(&old->stored) == buf_length(value) &&
+    return old != NULL && old->key != NULL &&
+           buf_length(&old->stored) == buf_length(value) &&
            memcmp(buf_head(&old->stored), buf_head(value), buf_length(value)) ==
                0;
 }
 
-void private_record_store(struct profiledb *db, const char *prefix,
+void private_record_store(struct profiledb_batch *batch, const char *prefix,
                           const struct private_record *record,
                           const struct private_record *old)
 {
@@ -236,14 +237,18 @@ void private_record_store(struct profiledb *db, const char *prefix,
     key = record->has_departed
               ? mem_printf("%s%s//%08x", prefix, record->path, (unsigned)sum)
               : mem_printf("%s%s", prefix, record->path);
-    is_empty = map_count(record->entries) == 0;
+    if (record->is_damaged) { /* stored so that it cannot be unpacked */
+        buf_clear(&value);
+    }
+    is_empty = map_count(record->entries) == 0 && !record->is_damaged;
     if (old != NULL && old->key != NULL &&
         (is_empty || strcmp(old->key, key) != 0)) {
-        profiledb_delete(db, PROFILEDB_META, old->key, strlen(old->key));
+        profiledb_batch_delete(batch, PROFILEDB_META, old->key,
+                               strlen(old->key));
     }
     if (!is_empty && !is_stored_as(old, &value)) {
-        profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
-                      buf_length(&value));
+        profiledb_batch_put(batch, PROFILEDB_META, key, strlen(key),
+                            buf_head(&value), buf_length(&value));
     }
     buf_close(&value);
     free(key);

@@ -10,10 +10,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/local/rules/sample.h"
 #include "util/buf.h"
 
 struct map;
 struct profiledb;
+struct profiledb_batch;
+struct rules_directory;
 
 /* The values are stored. */
 enum private_type { PRIVATE_FILE, PRIVATE_DIRECTORY, PRIVATE_EITHER };
@@ -48,6 +51,10 @@ struct private_record {
     struct map *entries;   /* name -> struct private_entry */
     char *key;             /* of its row, or NULL */
     struct buf stored;     /* the row as it was loaded */
+
+    /* The last result of moved_evidence.c for all entries. */
+    const struct rules_directory *compared_with;
+    struct sample_match comparison;
 };
 
 struct private_records {
@@ -87,7 +94,7 @@ void private_record_sample(struct private_record *record, int dir);
 void private_record_sample_entries(struct private_record *record, int dir);
 /* Write the record, unless it equals `old`, which may be NULL. A record without
  * entries is deleted. */
-void private_record_store(struct profiledb *db, const char *prefix,
+void private_record_store(struct profiledb_batch *batch, const char *prefix,
                           const struct private_record *record,
                           const struct private_record *old);
 

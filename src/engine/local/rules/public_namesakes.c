@@ -102,13 +102,25 @@ void public_namesakes_store(struct rules *r, const struct map *private_names)
             take_over(r, dir, record, old);
         }
         private_record_sample_entries(record, dir);
-        private_record_store(r->setup.db, KEY_PREFIX, record, old);
+        private_record_store(r->batch, KEY_PREFIX, record, old);
         fd_close(dir);
     }
     map_free(records, private_record_free);
 }
 
 /* ---- Recognizing --------------------------------------------------------- */
+
+static bool has_no_content(int dir, const struct private_entry *h)
+{
+    struct buf sample;
+    bool has_none;
+
+    buf_init(&sample, PACK_MAX);
+    sample_take_entry(dir, h->name, &sample);
+    has_none = buf_length(&sample) == 0;
+    buf_close(&sample);
+    return has_none;
+}
 
 bool public_namesakes_is_current(struct rules *r, const char *path)
 {
@@ -119,10 +131,11 @@ bool public_namesakes_is_current(struct rules *r, const char *path)
                        : NULL;
     bool is = false;
 
-    if (h != NULL && buf_length(&h->sample) > 0) {
+    if (h != NULL) {
         const int dir = directories_open_at(r, record->path);
 
-        is = sample_is_current(dir, &h->sample);
+        is = buf_length(&h->sample) > 0 ? sample_is_current(dir, &h->sample)
+                                        : has_no_content(dir, h);
         fd_close(dir);
     }
     return is;
@@ -134,8 +147,7 @@ static bool may_be_here(const struct rules *r, const struct private_entry *h,
     bool has_left;
     int old;
 
-    if (h->type == PRIVATE_FILE ||
-        strcmp(h->record->path, here->absolute) == 0) {
+    if (strcmp(h->record->path, here->absolute) == 0) {
         return true;
     }
     old = directories_open_at(r, h->record->path);

@@ -19,9 +19,8 @@ void public_namesakes_store(struct rules *r, const struct map *private_names);
 
 /* Whether `path` is recorded, and untouched since. */
 bool public_namesakes_is_current(struct rules *r, const char *path);
-/* Whether the entry at `path` is a recorded one, or a copy of it. A private
- * directory may have copies of public files; with `needs_move`, those do not
- * count. */
+/* Whether the entry at `path` is a recorded one, or a copy of it. Copies do not
+ * count with `needs_move`, since a sample sees only a part of an entry. */
 bool public_namesakes_has(struct rules *r, const char *path, bool needs_move);
 /* Whether it is a file whose content the previous version has, under any name.
  */

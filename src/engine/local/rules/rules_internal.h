@@ -112,7 +112,8 @@ struct rules {
     struct private_records *namesakes;
     struct map *published_roots;
     struct buf public_paths;
-    struct record_comparison *last_comparison; /* moved_evidence.c */
+    struct map *new_owners;        /* moved_pattern.c; built on demand */
+    struct profiledb_batch *batch; /* while rules_store_patterns() runs */
     bool needs_previous;  /* a provisional walk has relied on having none */
     struct map *findings; /* "WORD PATH" -> message */
     unsigned finding_counts[FINDING_KINDS];

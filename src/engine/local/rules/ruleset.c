@@ -87,7 +87,7 @@ static void free_owner(void *rules)
 
 static void free_records(struct rules *r)
 {
-    free(r->last_comparison);
+    map_free(r->new_owners, NULL);
     buf_close(&r->public_paths);
     map_free(r->published_roots, NULL);
     private_records_free(r->namesakes);

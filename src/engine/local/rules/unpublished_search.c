@@ -313,7 +313,7 @@ static void store_public(const struct rules *r, struct private_record *record)
         }
     }
     private_record_sample_entries(record, dir);
-    private_record_store(r->setup.db, r->unpublished->public_prefix, record,
+    private_record_store(r->batch, r->unpublished->public_prefix, record,
                          record);
     fd_close(dir);
 }
