@@ -5,7 +5,6 @@
 #include "engine/local/rules/lastnested.h"
 
 #include <dirent.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -256,14 +255,12 @@ static void store(struct profiledb *db, char *key, const char *text,
 void lastnested_store_text_of(struct profiledb *db, const char *path,
                               const char *text, const char *files)
 {
-    const int dir = open(files, O_PATH | O_DIRECTORY | O_CLOEXEC);
     struct buf sample;
 
     buf_init(&sample, PACK_MAX);
-    sample_take_others(dir, NULL, &sample);
+    sample_take(files, &sample);
     store(db, mem_printf(KEY_PREFIX "%s", path), text, &sample);
     buf_close(&sample);
-    fd_close(dir);
 }
 
 void lastnested_store_text(struct profiledb *db, const char *path,
