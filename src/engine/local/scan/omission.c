@@ -75,7 +75,7 @@ static const struct omission_row {
     {LEFTOUT_DOWNLOAD, UNLESS_SERVED, MOVE_OUT,
      N_("in a download, but not in its version")},
     {LEFTOUT_IGNORED, COUNTS, RESTORE_PATTERNS,
-     N_("kept private by the lines of a missing .p2pignore")},
+     N_("kept private by lines that .p2pignore no longer has")},
     {LEFTOUT_TAKEN, EXCUSED, NO_REMEDY, NULL}, /* it is not on this disk */
     {LEFTOUT_KEPT, COUNTS, PUBLISH_ALL,
      N_("kept after a deletion or an exclusion")},
@@ -206,9 +206,10 @@ static char *word_remedy(enum omission_remedy remedy, const char *ignore,
         return mem_printf(_("%s A line that begins with ! publishes instead."),
                           ignore);
     case RESTORE_PATTERNS:
-        return mem_printf(_("Put that file back if you can. %s An empty "
-                            ".p2pignore publishes instead."),
-                          ignore);
+        return mem_printf(
+            _("%s An empty .p2pignore ends the lines of a missing one. After "
+              "an update, 'status' gives the line that publishes it."),
+            ignore);
     case MOVE_OUT:
         return mem_printf(_("Copy it out of the download. %s"), ignore);
     case MOVE_OR_SHARE:
