@@ -176,7 +176,7 @@ static void dialogs_share_marked_files(void **state)
     assert_string_equal(c->path, "/home/alice/Public/release-1.0.tar.zst");
     assert_string_equal(c->group, "film-club");
     assert_int_equal(c->number, 1024 * 1024);
-    assert_int_equal(c->options, 0);
+    assert_int_equal(c->options, COMMAND_OPTION_SEVERAL);
     command_free(c);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
