@@ -512,7 +512,8 @@ struct ignore_hit ignore_find(const struct ignore *g, const char *path,
                                p->has_wildcard_name, .is_uncertain = true};
 }
 
-bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
+static bool has_inclusion(const struct ignore *g, const char *path,
+                          bool is_directory, bool needs_name)
 {
     const struct ignore_path exact = split_path(mem_strdup(path));
     bool names = false;
@@ -520,12 +521,23 @@ bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
     for (size_t i = 0; g != NULL && !names && i < g->count; i++) {
         const struct ignore_pattern *p = &g->patterns[i];
 
-        names = p->is_negated && !p->has_wildcard_name &&
+        names = p->is_negated && !(needs_name && p->has_wildcard_name) &&
                 (is_directory || !p->is_for_directories) &&
                 pattern_matches(p, p->parts, &exact);
     }
     free(exact.text);
     return names;
+}
+
+bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
+{
+    return has_inclusion(g, path, is_directory, true);
+}
+
+bool ignore_has_inclusion(const struct ignore *g, const char *path,
+                          bool is_directory)
+{
+    return has_inclusion(g, path, is_directory, false);
 }
 
 char *ignore_line_for(const char *path)

@@ -71,6 +71,10 @@ struct ignore_hit ignore_find(const struct ignore *g, const char *path,
 
 /* Whether a '!' pattern matches the path, and spells out its last component. */
 bool ignore_names(const struct ignore *g, const char *path, bool is_directory);
+/* Whether any '!' pattern matches it, even one that a later pattern overrides.
+ */
+bool ignore_has_inclusion(const struct ignore *g, const char *path,
+                          bool is_directory);
 
 /* Returns a printable pattern that matches the relative `path`; free(). */
 char *ignore_line_for(const char *path);

@@ -1,17 +1,19 @@
 # SPDX-License-Identifier: MIT
 """A folder with ignore patterns, and what its group gets of it."""
 import contextlib
+import os
 import re
 import signal
 from pathlib import Path
 from typing import Iterator
 
-from clientlib import Client, check, freeze, wait_for
+from clientlib import DEADLINE, Client, Failure, check, freeze, wait_for
 from placelib import fill, listed
 from publishlib import contents
 from statuslib import entries
 
 MODES = 'upload_file %s club', 'upload_file %s club --watch', 'serve %s club'
+PATIENCE = int(os.environ.get('P2P_TEST_PATIENCE', DEADLINE))  # seconds
 
 
 class Folder:
@@ -57,7 +59,11 @@ class Folder:
             check(reply['ok'] or re.search(causes, reply['error']['message']),
                   'only a frozen directory or lost content makes share fail')
         wanted = {*paths.split(), *('step%d' % (n + 1) for n in range(self.steps))}
-        wait_for(lambda: self.paths() == wanted, '%s: %s' % (self.mode, what))
+        try:
+            wait_for(lambda: self.paths() == wanted, what, PATIENCE)
+        except Failure as failure:
+            raise Failure('%s: %s; wrong: %s'
+                          % (self.mode, what, sorted(self.paths() ^ wanted))) from failure
 
     def advice(self, cause: str) -> list[str]:
         """The lines that status quotes."""

@@ -214,7 +214,10 @@ def suspect_namesakes(before: Scan, now: Scan, has_top_moved: bool = False) -> N
         reasons = last.reasons - {SECRET}
         if not reasons or not (has_top_moved or has_moved(private)):
             continue
-        has_vanished = has_top_moved or private.is_directory or has_moved(last.parent)
+        # A directory that has lost all its entries looks like one that was renamed and made anew.
+        is_emptied = all(has_moved(one) for one in before if before[one].parent is last.parent)
+        has_vanished = (has_top_moved or private.is_directory or has_moved(last.parent)
+                        or is_emptied or UNPUBLISHED in reasons)
         for entry in now:
             is_new_namesake = entry.name == last.name and has_moved(entry)
             if is_new_namesake and (has_vanished or entry.parent is last.parent):

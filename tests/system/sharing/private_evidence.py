@@ -9,6 +9,7 @@ from pathlib import Path
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run
 from ignorelib import MODES, Folder
+from placelib import fill
 from publishlib import contents
 
 
@@ -44,6 +45,56 @@ def copied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
                   'a copy of the entry itself, and files that leave a wildcard')
 
 
+def emptied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a inbox/1.jpg inbox/2.jpg inbox/3.jpg', '/inbox/*.jpg')
+    folder.expect('a', 'the first version')
+    with folder.unseen():
+        (folder.top / 'rome').mkdir()
+        (folder.top / 'inbox/3.jpg').unlink()
+        for name in '1.jpg', '2.jpg':
+            folder.move('inbox/' + name, 'rome/' + name)
+    public = 'a rome/1.jpg rome/2.jpg'
+    folder.expect(public, 'the whole inbox is filed into a new album')
+    folder.add('inbox/4.jpg inbox/5.jpg')
+    folder.expect(public, 'new photos')
+    with folder.unseen():
+        folder.move('inbox', 'old')
+        (folder.top / 'inbox').mkdir()
+    folder.expect(public, 'the inbox is renamed and made anew')
+    folder.ignore('!/old/*.jpg')
+    folder.expect(public + ' old/4.jpg old/5.jpg', 'a wildcard for the new path')
+
+
+def unused_pattern(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c tests/data/d system/e', 'system/data/')
+    folder.expect('a b c tests/data/d system/e', 'the first version')
+    with folder.unseen():
+        for name in 'tests', 'system':
+            folder.move(name, 'old-' + name)
+    folder.expect('a b c old-tests/data/d old-system/e', 'a pattern that has hidden nothing')
+
+
+def allowed_types(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a inbox/b inbox/1.jpg', '!*.jpg\n/inbox/*.jpg')
+    folder.expect('a inbox/b', 'the first version')
+    folder.move('inbox', 'old')
+    folder.expect('a old/b', 'a wildcard that matched the old path too includes nothing')
+
+
+def similar(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'LICENSE README a.c b.c c.c app data/x', '/app\ndata/')
+    public = 'LICENSE README a.c b.c c.c'
+    folder.expect(public, 'the first version')
+    (folder.top / 'release').mkdir()
+    for name in 'app', 'README':
+        shutil.copy(folder.top / name, folder.top / 'release')
+    folder.expect(public + ' release/app release/README', 'a release with one neighbour')
+    other = fill(lab.path('other'), dict.fromkeys('README a.c b.c c.c app data/y'.split(), 9))
+    shutil.copy(folder.top / 'LICENSE', other)
+    anna.do(MODES[0] % other)
+    check({'app', 'data/y'} <= contents(anna, 'other').keys(), 'a project with the same licence')
+
+
 def returned(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a b c 2024/d 2024/taxes/x', '2024/taxes/')
     folder.expect('a b c 2024/d', 'the first version')
@@ -72,7 +123,7 @@ def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check('data/x' in contents(anna, 'copy'), "an edit of a copy's patterns ends them there")
 
 
-PARTS = {'second_item': [second_item], 'edited_copy': [edited_copy],
+PARTS = {**{part.__name__: [part] for part in (allowed_types, similar, second_item, edited_copy)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
-            for part in (cleaned, copied, returned)}}
+            for part in (cleaned, copied, emptied, unused_pattern, returned)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -39,6 +39,7 @@ static void assume_hidden(struct rules *r, char *line)
         return;
     }
     parent = directories_parent(r, path);
+    (void)map_put_text(r->spelled_names, path + parent->prefix, r);
     if (directories_exists(r, parent->absolute)) {
         return;
     }
@@ -97,16 +98,24 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
 
 /* ---- Matching ------------------------------------------------------------ */
 
-/* A '!' line must name the entry. One with a wildcard is enough if the pattern
- * is that of another folder, which cannot be overruled in any other way. */
+/* A '!' line with a wildcard counts only if it is about the new path. One such
+ * as "!*.jpg" has not included the entry at its origin either. */
 static bool is_included(struct rules *r, const struct private_entry *h,
-                        const char *path, bool is_directory,
+                        const char *origin, const char *path, bool is_directory,
                         const struct rules_match *m)
 {
-    const bool has_wildcard_line = m->is_included && !m->is_traversed;
+    const char *inside = directories_inside(r, origin);
 
-    return patterns_name(r, path, is_directory) ||
-           (has_wildcard_line && directories_inside(r, h->owner) == NULL);
+    if (patterns_name(r, path, is_directory)) {
+        return true;
+    }
+    if (directories_inside(r, h->owner) == NULL &&
+        !directories_is_former(r, h->owner)) {
+        return m->is_included &&
+               !m->is_traversed; /* another folder's pattern */
+    }
+    return inside != NULL &&
+           patterns_include_only(r, path, inside, is_directory);
 }
 
 static bool match_entry(struct rules *r, struct private_entry *h,
@@ -118,7 +127,7 @@ static bool match_entry(struct rules *r, struct private_entry *h,
         strcmp(h->record->path, directories_parent(r, path)->absolute) == 0;
     char *absolute, *origin;
     struct moved_pattern pattern;
-    bool is_held;
+    bool is_wanted, is_held;
 
     if (h->type == (is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY)) {
         return false;
@@ -131,15 +140,13 @@ static bool match_entry(struct rules *r, struct private_entry *h,
         }
         h->is_found |= evidence == EVIDENCE_CONTENT;
     }
-    if (is_included(r, h, path, is_directory, m)) {
-        h->is_released |= is_same_place && h->origin != NULL;
-        return false;
-    }
     absolute = mem_join(r->top, path);
     origin = h->origin != NULL ? mem_strdup(h->origin)
                                : mem_join(h->record->path, h->name);
+    is_wanted = is_included(r, h, origin, path, is_directory, m);
+    h->is_released |= is_wanted && is_same_place && h->origin != NULL;
     /* At its origin, the patterns alone decide. */
-    is_held = strcmp(absolute, origin) != 0 &&
+    is_held = !is_wanted && strcmp(absolute, origin) != 0 &&
               moved_pattern_find(r, h, path, &pattern);
     if (is_held) {
         const struct private_entry here = {.is_wildcard = h->is_wildcard,

@@ -11,9 +11,13 @@
 #include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/sample.h"
 #include "engine/local/rules/state.h"
+#include "engine/local/store/storage_stamp.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+
+/* A comparison stops looking for names once this many are missing. */
+enum { MISSING_MAX = 32 };
 
 /* A recorded entry, and the directory in which a namesake has been met. */
 struct evidence {
@@ -92,47 +96,97 @@ static bool is_first_look(struct rules *r, const struct private_record *record)
 /* ---- The new place ------------------------------------------------------- */
 
 /* Compare the samples of all entries of the record. `present` counts their
- * names, up to the first that is missing. */
+ * names. */
 static struct sample_match compare_entries(const struct evidence *c)
 {
     struct sample_match total = {0};
     const struct private_entry *h;
     size_t cursor = 0;
-    bool has_all = true;
+    unsigned missing = 0;
 
     while ((h = map_next(c->record->entries, &cursor, NULL, NULL)) != NULL) {
         const struct sample_match n = sample_compare_at(c->dir, &h->sample);
 
-        has_all = has_all && private_entry_exists(h, c->dir);
-        total.present += has_all;
+        if (missing < MISSING_MAX && private_entry_exists(h, c->dir)) {
+            total.present++;
+        } else {
+            missing++;
+        }
         total.all += n.all;
         total.equal += n.equal;
     }
     return total;
 }
 
+/* Renaming a file changes its ctime but not its mtime, while renaming its
+ * directory changes neither. That tells "mv inbox/a.jpg rome" from "mv inbox
+ * rome; mkdir inbox". One untouched entry outweighs the others. */
+static bool were_moved_singly(const struct evidence *c)
+{
+    const int64_t recorded_ns = c->record->ctime_ns;
+    const struct private_entry *h;
+    struct storage_stamp now;
+    bool is_any_moved = false;
+    size_t cursor = 0;
+
+    while ((h = map_next(c->record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (private_entry_stamp(h, c->dir, &now)) {
+            if (now.ctime_ns <= recorded_ns) {
+                return false;
+            }
+            is_any_moved |= now.mtime_ns <= recorded_ns;
+        }
+    }
+    return is_any_moved;
+}
+
+/* Whether the directory has at least half of the neighbours, not counting those
+ * that the recorded directory has lost too. */
+static bool has_neighbours(const struct evidence *c)
+{
+    const struct sample_match *n = &c->neighbours;
+    unsigned lost;
+    int old;
+
+    if (n->present == 0 || 2 * n->present >= n->all) {
+        return n->present > 0;
+    }
+    old = directories_open_at(c->r, c->record->path);
+    lost = sample_count_missing(c->dir, old, &c->record->neighbours);
+    fd_close(old);
+    return 2 * n->present >= n->all - lost;
+}
+
+/* For a directory with nothing but private entries. Picking some of a
+ * wildcard's files publishes them. */
+static bool has_entries(const struct evidence *c,
+                        const struct sample_match *entries)
+{
+    const size_t count = map_count(c->record->entries);
+    const size_t needed = c->h->is_wildcard ? count : (count + 1) / 2;
+
+    return entries->equal > 0 && entries->present >= needed;
+}
+
 /* Whether the directory looks like the recorded one as a whole. The entry's own
- * content is not enough, since a copy of the entry alone is published. Nor are
- * names, which unrelated projects share. A published directory needs both kinds
- * of content, because it may be an old copy that has gone its own way. */
+ * content is not enough, since a copy of the entry alone is published. Nor is
+ * one equal neighbour, such as a licence. A published directory needs both,
+ * because it may be an old copy that has gone its own way. */
 static bool has_same_files(const struct evidence *c,
                            const struct sample_match *entries)
 {
     const struct sample_match *n = &c->neighbours;
-    const bool has_own = c->own.equal > 0;
-    const bool has_names = 2 * n->present >= n->all;
 
-    if (has_own && n->equal > 0) {
-        return true;
+    if (n->all == 0) {
+        return c->is_new_directory && has_entries(c, entries);
     }
-    if (!c->is_new_directory) {
+    if (c->own.equal > 0) {
+        return (c->is_new_directory || n->equal > 0) && has_neighbours(c);
+    }
+    if (!c->is_new_directory || (c->own.all > 0 && c->own.present == 0)) {
         return false;
     }
-    if (n->all > 0) {
-        return has_own ? n->present > 0 : has_names && n->equal > 0;
-    }
-    return entries->equal > 0 &&
-           entries->present == map_count(c->record->entries);
+    return 2 * n->equal > n->present && has_neighbours(c);
 }
 
 /* The comparison of a record with thousands of entries serves all of them. */
@@ -144,11 +198,25 @@ static const struct sample_match *entries_in(const struct evidence *c,
     if (record->compared_with != d) {
         record->compared_with = d;
         record->comparison = compare_entries(c);
+        record->were_moved_singly = were_moved_singly(c);
     }
     return &record->comparison;
 }
 
 /* ---- Deciding ------------------------------------------------------------ */
+
+/* Moving files away from a wildcard publishes them. */
+static bool has_left_wildcard(const struct evidence *c)
+{
+    const int old = c->record->were_moved_singly && c->h->is_wildcard
+                        ? directories_open_at(c->r, c->record->path)
+                        : -1;
+    const bool has = old >= 0 && !private_entry_exists(c->h, old) &&
+                     c->neighbours.equal == 0;
+
+    fd_close(old);
+    return has;
+}
 
 static bool fits_new_entry(const struct evidence *c,
                            const struct rules_directory *d)
@@ -159,6 +227,9 @@ static bool fits_new_entry(const struct evidence *c,
     const bool is_first = is_first_look(c->r, c->record);
     enum former_place old;
 
+    if (is_first && has_left_wildcard(c)) {
+        return false;
+    }
     if (has_same_files(c, entries)) {
         return true;
     }
@@ -180,7 +251,8 @@ static bool fits_published_entry(const struct evidence *c)
     const struct sample_match *n = &c->neighbours;
     const bool has_own = c->own.equal > 0;
 
-    if (c->h->type == PRIVATE_DIRECTORY && has_own && n->equal > 0) {
+    if (c->h->type == PRIVATE_DIRECTORY && has_own && n->equal > 0 &&
+        has_neighbours(c)) {
         return true;
     }
     if (has_own || (2 * n->equal > n->all && is_first_look(c->r, c->record))) {
@@ -192,7 +264,7 @@ static bool fits_published_entry(const struct evidence *c)
 /* If the recorded entry is itself published with its old content, that content
  * proves nothing: its later changes must stay private. */
 static bool has_public_content(struct rules *r, const struct private_entry *h,
-                               const char *path)
+                               const char *path, bool is_suspect)
 {
     char *absolute = mem_join(h->record->path, h->name);
     const char *old_path = directories_inside(r, absolute);
@@ -200,7 +272,7 @@ static bool has_public_content(struct rules *r, const struct private_entry *h,
         state_is_in_previous(r, old_path != NULL ? old_path : path);
 
     free(absolute);
-    return !may_be_own && public_namesakes_has_content(r, path);
+    return !may_be_own && public_namesakes_has_content(r, path, is_suspect);
 }
 
 enum moved_evidence moved_evidence_find(struct rules *r,
@@ -219,7 +291,7 @@ enum moved_evidence moved_evidence_find(struct rules *r,
     fits = is_published ? fits_published_entry(&c) : fits_new_entry(&c, d);
     fd_close(c.dir);
     if (!fits || public_namesakes_has(r, path, c.own.equal > 0) ||
-        has_public_content(r, h, path)) {
+        has_public_content(r, h, path, c.own.equal == 0)) {
         return EVIDENCE_NONE;
     }
     return c.own.equal > 0 ? EVIDENCE_CONTENT : EVIDENCE_SUSPECT;

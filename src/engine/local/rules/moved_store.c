@@ -89,6 +89,7 @@ static void revise(struct rules *r, const struct private_record *old)
 
     now->has_departed = old->has_departed;
     now->mtime_ns = old->mtime_ns;
+    now->ctime_ns = old->ctime_ns;
     sample_copy(&now->neighbours, &old->neighbours);
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
         if (!h->is_found || !old->has_departed) {
@@ -142,6 +143,7 @@ static void take_over(struct rules *r, int dir, struct private_record *now,
     size_t cursor = 0;
 
     now->mtime_ns = old->mtime_ns;
+    now->ctime_ns = old->ctime_ns;
     sample_copy(&now->neighbours, &old->neighbours);
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
         struct private_entry *met = map_get_text(now->entries, h->name);
@@ -179,7 +181,7 @@ static void store_directory(struct rules *r, struct private_record *now,
         store_departed(r, dir, old);
     }
     /* A later walk may still need the old samples, to find a moved entry. */
-    if (old == NULL || is_search || buf_length(&old->neighbours) == 0) {
+    if (old == NULL || is_search) {
         private_record_sample(now, dir);
     }
     if (is_search) {

@@ -303,3 +303,20 @@ bool patterns_name(struct rules *r, const char *path, bool is_directory)
     }
     return d != NULL;
 }
+
+bool patterns_include_only(struct rules *r, const char *path, const char *other,
+                           bool is_directory)
+{
+    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
+         d = d->parent) {
+        const struct ignore *own = own_patterns(patterns_load(r, d));
+
+        if (strncmp(path, other, d->prefix) == 0 &&
+            ignore_match(own, path + d->prefix, is_directory) !=
+                IGNORE_NO_MATCH &&
+            !ignore_has_inclusion(own, other + d->prefix, is_directory)) {
+            return true;
+        }
+    }
+    return false;
+}

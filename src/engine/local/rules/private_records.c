@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* A row is packed (pack.h) as the directory's mtime and sample, followed by its
- * entries in the order of their names. Its key ends in the directory. For a
- * departed record, "//" and a checksum of the names follow, so that a directory
- * that is made and deleted again and again leaves only one. */
+/* A row is packed (pack.h) as the two times and the directory's sample,
+ * followed by its entries in the order of their names. Its key ends in the
+ * directory. For a departed record, "//" and a checksum of the names follow, so
+ * that a directory that is made and deleted again and again leaves only one. */
 #include "config.h"
 
 #include "engine/local/rules/private_records.h"
@@ -147,6 +147,33 @@ void private_record_sample_entries(struct private_record *record, int dir)
     }
 }
 
+bool private_entry_stamp(const struct private_entry *h, int dir,
+                         struct storage_stamp *out)
+{
+    struct stat status;
+
+    if (fstatat(dir, h->name, &status, AT_SYMLINK_NOFOLLOW) < 0) {
+        return false;
+    }
+    storage_make_stamp(&status, out);
+    return true;
+}
+
+static int64_t find_latest_ctime(int dir, const struct private_record *record)
+{
+    const struct private_entry *h;
+    struct storage_stamp stamp;
+    int64_t latest = 0;
+    size_t cursor = 0;
+
+    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (private_entry_stamp(h, dir, &stamp) && stamp.ctime_ns > latest) {
+            latest = stamp.ctime_ns;
+        }
+    }
+    return latest;
+}
+
 static void sample_neighbours(int dir, struct private_record *record)
 {
     struct storage_stamp stamp = {0};
@@ -160,6 +187,7 @@ static void sample_neighbours(int dir, struct private_record *record)
         buf_clear(&record->neighbours);
         sample_take_others(dir, record->entries, &record->neighbours);
         record->mtime_ns = stamp.mtime_ns;
+        record->ctime_ns = find_latest_ctime(dir, record);
     }
 }
 
@@ -194,6 +222,7 @@ static uint32_t pack_record(const struct private_record *record,
     }
     qsort(sorted, count, sizeof(struct private_entry *), compare_names);
     pack_number(out, (uint64_t)record->mtime_ns);
+    pack_number(out, (uint64_t)record->ctime_ns);
     pack_bytes(out, buf_head(&record->neighbours),
                buf_length(&record->neighbours));
     for (size_t i = 0; i < count; i++) {
@@ -290,6 +319,7 @@ static bool unpack_record(struct private_records *all,
     struct private_entry h = {0};
 
     record->mtime_ns = (int64_t)unpack_number(&u);
+    record->ctime_ns = (int64_t)unpack_number(&u);
     unpack_sample(&u, &record->neighbours);
     while (u.left > 0 && !u.has_failed) {
         const char *owner;

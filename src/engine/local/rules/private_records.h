@@ -17,6 +17,7 @@ struct map;
 struct profiledb;
 struct profiledb_batch;
 struct rules_directory;
+struct storage_stamp;
 
 /* The values are stored. */
 enum private_type { PRIVATE_FILE, PRIVATE_DIRECTORY, PRIVATE_EITHER };
@@ -47,6 +48,7 @@ struct private_record {
     bool has_departed;
     bool is_damaged;       /* its entries are unknown */
     int64_t mtime_ns;      /* of the directory, when it was sampled */
+    int64_t ctime_ns;      /* the latest of its entries at that time */
     struct buf neighbours; /* a sample of the directory's other files */
     struct map *entries;   /* name -> struct private_entry */
     char *key;             /* of its row, or NULL */
@@ -55,6 +57,7 @@ struct private_record {
     /* The last result of moved_evidence.c for all entries. */
     const struct rules_directory *compared_with;
     struct sample_match comparison;
+    bool were_moved_singly;
 };
 
 struct private_records {
@@ -100,5 +103,8 @@ void private_record_store(struct profiledb_batch *batch, const char *prefix,
 
 /* Whether `dir`, which may be -1, has the entry, or cannot be searched. */
 bool private_entry_exists(const struct private_entry *h, int dir);
+/* Returns false if `dir` lacks the entry. */
+bool private_entry_stamp(const struct private_entry *h, int dir,
+                         struct storage_stamp *out);
 
 #endif /* P2P_ENGINE_RULES_PRIVATE_RECORDS_H */

@@ -4,6 +4,7 @@
 #include "engine/local/rules/public_namesakes.h"
 
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -15,6 +16,7 @@
 #include "engine/local/store/leaves.h"
 #include "util/fd.h"
 #include "util/map.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 #define KEY_PREFIX "public in "
@@ -51,6 +53,7 @@ static struct map *collect(struct rules *r, const struct map *private_names)
             .inside = ""};
 
         if (map_get_text(private_names, h.name) != NULL ||
+            map_get_text(r->spelled_names, h.name) != NULL ||
             map_get_text(r->records->names, h.name) != NULL) {
             const char *directory = directories_parent(r, path)->absolute;
 
@@ -194,7 +197,7 @@ static const struct map *index_previous(struct rules *r)
     return r->published_roots;
 }
 
-bool public_namesakes_has_content(struct rules *r, const char *path)
+static bool has_file_content(struct rules *r, const char *path)
 {
     struct stat status;
     const int fd = beneath_open_file(r->fd, path, O_RDONLY, &status);
@@ -207,4 +210,33 @@ bool public_namesakes_has_content(struct rules *r, const char *path)
 
     fd_close(fd);
     return has;
+}
+
+static bool has_directory_content(struct rules *r, const char *path)
+{
+    const struct rules_directory *parent = directories_parent(r, path);
+    const int dir = directories_open_at(r, parent->absolute);
+    unsigned all = 0, published = 0;
+    const char *below;
+    struct buf sample;
+
+    buf_init(&sample, PACK_MAX);
+    sample_take_entry(dir, plain_last_name(path), &sample);
+    for (struct unpack u = sample_unpack(&sample);
+         (below = sample_next_path(&u)) != NULL; all++) {
+        char *file = mem_printf("%.*s%s", (int)parent->prefix, path, below);
+
+        published += has_file_content(r, file);
+        free(file);
+    }
+    buf_close(&sample);
+    fd_close(dir);
+    return 2 * published > all;
+}
+
+bool public_namesakes_has_content(struct rules *r, const char *path,
+                                  bool takes_directory)
+{
+    return takes_directory ? has_directory_content(r, path)
+                           : has_file_content(r, path);
 }

@@ -23,7 +23,9 @@ bool public_namesakes_is_current(struct rules *r, const char *path);
  * count with `needs_move`, since a sample sees only a part of an entry. */
 bool public_namesakes_has(struct rules *r, const char *path, bool needs_move);
 /* Whether it is a file whose content the previous version has, under any name.
+ * With `takes_directory`, a directory counts if most of its sampled files do.
  */
-bool public_namesakes_has_content(struct rules *r, const char *path);
+bool public_namesakes_has_content(struct rules *r, const char *path,
+                                  bool takes_directory);
 
 #endif /* P2P_ENGINE_RULES_PUBLIC_NAMESAKES_H */

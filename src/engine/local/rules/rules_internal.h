@@ -112,6 +112,7 @@ struct rules {
     struct private_records *namesakes;
     struct map *published_roots;
     struct buf public_paths;
+    struct map *spelled_names;     /* set; see assume_hidden() in moved.c */
     struct map *new_owners;        /* moved_pattern.c; built on demand */
     struct profiledb_batch *batch; /* while rules_store_patterns() runs */
     bool needs_previous;  /* a provisional walk has relied on having none */

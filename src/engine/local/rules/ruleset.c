@@ -44,6 +44,7 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     r->doubts = map_new();
     r->records_now = map_new();
     r->other_owners = map_new();
+    r->spelled_names = map_new();
     buf_init(&r->public_paths, PACK_MAX);
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
                                  .top = r->top};
@@ -88,6 +89,7 @@ static void free_owner(void *rules)
 static void free_records(struct rules *r)
 {
     map_free(r->new_owners, NULL);
+    map_free(r->spelled_names, NULL);
     buf_close(&r->public_paths);
     map_free(r->published_roots, NULL);
     private_records_free(r->namesakes);

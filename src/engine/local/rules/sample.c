@@ -251,6 +251,20 @@ struct sample_match sample_compare_at(int dir, const struct buf *sample)
     return compare(dir, sample_unpack(sample), UINT_MAX);
 }
 
+unsigned sample_count_missing(int one, int other, const struct buf *sample)
+{
+    struct unpack u = sample_unpack(sample);
+    unsigned missing = 0;
+    struct stat status;
+    const char *path;
+
+    while ((path = sample_next_path(&u)) != NULL) {
+        missing += beneath_stat(one, path, &status) < 0 &&
+                   beneath_stat(other, path, &status) < 0;
+    }
+    return missing;
+}
+
 bool sample_has_any(int dir, const struct buf *sample)
 {
     return compare(dir, sample_unpack(sample), 1).equal > 0;

@@ -14,8 +14,7 @@ struct map;
 /* Append the path, inode, ctime and checksum of each sampled file. */
 void sample_take(const char *top, struct buf *out);
 /* The same for a few files of at least a few bytes, below the directory `dir`:
- * those of its entry `name`, or of all entries but the set `skipped`, which may
- * be NULL. */
+ * those of its entry `name`, or of all entries but the set `skipped`. */
 void sample_take_entry(int dir, const char *name, struct buf *out);
 void sample_take_others(int dir, const struct map *skipped, struct buf *out);
 
@@ -34,6 +33,8 @@ struct sample_match {
 /* Look for the sampled files in `top`. */
 struct sample_match sample_compare(const char *top, struct unpack sample);
 struct sample_match sample_compare_at(int dir, const struct buf *sample);
+/* The number of sampled files that neither directory has. */
+unsigned sample_count_missing(int one, int other, const struct buf *sample);
 /* Whether any sampled file is equal. */
 bool sample_has_any(int dir, const struct buf *sample);
 /* Whether the file `name` equals the first sampled one, whatever its name. */
