@@ -61,6 +61,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_remove.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "engine/sync/location/undo.h"
@@ -472,7 +473,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     profile_set_computer_name(c->profile, setup->computer_name);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
-    undo_observe(c->undo, webcover_restored);
+    transfer_remove_observe(c, webcover_restored);
     c->diary = diary_new(c, engine_show_lists);
     download_hook_open(c, setup->download_program);
     c->news = newscmd_new(c, engine_show_lists);

@@ -26,6 +26,13 @@ def main() -> None:
         party, revoked, memo, twice, group = (bob.do('link lab %s --local' % name) for name in (
             'party', 'party/1', 'memo', 'twice', ''))
 
+        obstacle = Path(bob.state, 'trash')
+        obstacle.touch()
+        check(not bob.ask('remove lab memo')['ok'], 'remove fails without a trash')
+        obstacle.unlink()
+        check(memo['id'] in [row['id'] for row in bob.do('links')], 'then it ends no link')
+        wait_for(lambda: gives(memo, '', 'memo') and gives(group, 'memo', 'memo'), 'the file')
+
         check(ends_link(bob, 'remove lab party') and party['id'] in bob.log(),
               'remove names the link that it ends')
         check(ended(bob, party) and ended(bob, revoked) and not Path(bob.home, 'party').exists(),

@@ -553,6 +553,9 @@ void webcover_restored(struct core *c, const struct index_row *row)
     char key[KEY_SIZE], copy[CARD_HASH_SIZE];
     struct weblink *l;
 
+    if (c->web == NULL) {
+        return;
+    }
     key_of(row->by, row->name, key);
     hex_encode(row->copy, INDEX_HASH, copy);
     TAILQ_FOREACH(l, &c->web->list, entry)

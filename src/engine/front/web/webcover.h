@@ -88,7 +88,7 @@ void webcover_withdrawn(struct core *c, const char *group, const char *hash,
  * withdrawals and new versions still apply to it. */
 void webcover_removing(struct core *c, const struct index_row *row,
                        bool can_undo, uint64_t request);
-/* `undo` has brought back the copy `row`, so its links give it again. */
+/* The removal of `row` has failed or was undone, so its links give it again. */
 void webcover_restored(struct core *c, const struct index_row *row);
 /* Whether all items of the link were removed. To the user and to guests it has
  * ended then. */

@@ -20,6 +20,7 @@
 #include "engine/local/update/versions.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_remove.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -43,7 +44,6 @@ struct undo {
     struct clearing *clearing; /* under way */
     struct index_key last;     /* of the latest `remove` */
     int64_t last_ms;           /* when that came */
-    void (*on_restored)(struct core *c, const struct index_row *row);
 };
 
 static void set_can_undo(struct core *c, bool value)
@@ -179,12 +179,6 @@ void undo_free(struct undo *u)
     free(u);
 }
 
-void undo_observe(struct undo *u,
-                  void (*cb)(struct core *c, const struct index_row *row))
-{
-    u->on_restored = cb;
-}
-
 void undo_soon(struct undo *u, const struct index_row *row)
 {
     u->last = row->key;
@@ -279,9 +273,7 @@ static void list_again(struct returning *r)
     transfer_secondary_assign(
         c, (struct role_change){r->aside->name, index_find(c->index, &key),
                                 false, request});
-    if (c->undo->on_restored != NULL && index_find(c->index, &key) != NULL) {
-        c->undo->on_restored(c, index_find(c->index, &key));
-    }
+    transfer_remove_tell_restored(c, index_find(c->index, &key));
     if (task_text(c, request) != NULL) {
         both = mem_printf("%s; %s", text, task_text(c, request));
     }

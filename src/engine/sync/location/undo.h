@@ -13,10 +13,6 @@ struct undo;
 struct undo *undo_new(struct core *c);
 void undo_free(struct undo *u); /* NULL is allowed */
 
-/* Call `cb` for each copy that comes back. There is only one observer. */
-void undo_observe(struct undo *u,
-                  void (*cb)(struct core *c, const struct index_row *row));
-
 /* This copy is being removed: its time runs from now on. */
 void undo_soon(struct undo *u, const struct index_row *row);
 

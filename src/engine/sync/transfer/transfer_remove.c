@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_remove: removes a transfer, with or without its data. The functions
+/* transfer_remove: removes a transfer, with or without its data. Most functions
  * are declared in transfer.h and transfer_internal.h. */
 #include "config.h"
+
+#include "engine/sync/transfer/transfer_remove.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -242,6 +244,20 @@ static void refuse_removal(struct transfer *t, int code, const char *why)
     core_reply(t->core, t->remove_request, code, why);
 }
 
+void transfer_remove_observe(struct core *c,
+                             void (*cb)(struct core *c,
+                                        const struct index_row *row))
+{
+    c->pool->on_restored = cb;
+}
+
+void transfer_remove_tell_restored(struct core *c, const struct index_row *row)
+{
+    if (c->pool->on_restored != NULL && row != NULL) {
+        c->pool->on_restored(c, row);
+    }
+}
+
 static void on_forgotten(void *arg, int code, const char *why)
 {
     struct transfer *t = arg;
@@ -260,6 +276,7 @@ static void on_forgotten(void *arg, int code, const char *why)
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
     transfer_move(t, STAGE_FAILED, why);
+    transfer_remove_tell_restored(t->core, t->row);
     transfer_secondary_assign(
         t->core, (struct role_change){t->row->name, t->row, false, 0});
 }

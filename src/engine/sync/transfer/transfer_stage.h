@@ -132,6 +132,8 @@ struct transfer_pool {
     uint64_t large_drops;
     const struct transfer_observer *observer; /* or NULL */
     void *observer_arg;
+    /* Or NULL; see transfer_remove.h. */
+    void (*on_restored)(struct core *c, const struct index_row *row);
     uint64_t swarms;         /* begun so far */
     int64_t piece_ms;        /* when a peer last gave a verified piece, or 0 */
     struct map *reading;     /* key -> struct record_job */
