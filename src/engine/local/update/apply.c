@@ -529,8 +529,10 @@ static int run_plan(struct planner *p)
     rv = rv < 0 ? rv
                 : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
     if (rv == 0) {
-        rv = update_patterns_note_plan(p->t->db, p->t->new, &p->home, &all,
-                                       p->e);
+        const struct update_patterns_task task = {p->t->db, p->t->old->manifest,
+                                                  p->t->new};
+
+        rv = update_patterns_note_plan(&task, &p->home, &all, p->e);
     }
     /* A copy with no selected file needs its folder too, or it would count as
      * lost. */

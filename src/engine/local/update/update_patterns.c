@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/rules/rules.h"
@@ -28,6 +29,7 @@
 struct pattern_update {
     struct profiledb *db;
     const struct item_record *wanted;
+    const struct manifest *previous; /* NULL for a new download */
     char *top;
     char *staging; /* where a new download lies; NULL for an update */
     /* A .p2pignore may be a link, as to .gitignore. Maps each one of the new
@@ -190,22 +192,43 @@ static bool replaces_any(const struct pattern_update *u)
     return replaces;
 }
 
+static enum leftout_cause cancel_if_ending(void *is_canceled,
+                                           struct rules *rules,
+                                           const char *path,
+                                           const struct storage_stamp *stamp)
+{
+    (void)rules;
+    (void)path;
+    (void)stamp;
+    atomic_store((atomic_bool *)is_canceled, disk_is_ending());
+    return LEFTOUT_NONE;
+}
+
 /* A download may never have been scanned. Without a .p2pignore that moves
  * along, only a scan lets the rules follow a private file whose directory
- * moves. */
-static void remember_private_files(const struct pattern_update *u)
+ * moves. A folder that cannot be shared must still get its updates, so most
+ * errors of the scan do not count. */
+static int remember_private_files(const struct pattern_update *u, struct err *e)
 {
-    static const atomic_bool never;
+    atomic_bool is_canceled = false;
     const struct tree_setup setup = {
-        .path = u->top, .rules = {.db = u->db}, .cancel = &never};
+        .path = u->top,
+        .rules = {.db = u->db, .previous = u->previous},
+        .cancel = &is_canceled,
+        .filter = cancel_if_ending,
+        .arg = &is_canceled};
+    struct err why = {0};
     struct tree tree;
+    const int rv = tree_scan(&tree, &setup, &why);
 
-    if (tree_scan(&tree, &setup, &(struct err){0}) == 0) {
+    if (rv == 0) {
         if (tree.rules != NULL) {
             rules_store_patterns(tree.rules, true);
         }
         tree_close(&tree);
     }
+    return rv == P2P_ECANCELED || rv == P2P_EIO ? err_set(e, rv, "%s", why.text)
+                                                : 0;
 }
 
 static int end(struct pattern_update *u, struct err *e)
@@ -213,10 +236,10 @@ static int end(struct pattern_update *u, struct err *e)
     int rv = 0;
 
     resolve_links(u);
-    if (!u->wanted->is_original && replaces_any(u)) {
-        remember_private_files(u);
+    if (u->previous != NULL && !u->wanted->is_original && replaces_any(u)) {
+        rv = remember_private_files(u, e);
     }
-    if (map_count(u->sources) + map_count(u->displaced) > 0) {
+    if (rv == 0 && map_count(u->sources) + map_count(u->displaced) > 0) {
         struct rules *rules = rules_load_to_replace(u->db, u->top);
 
         if (rules_check(rules, NULL) == P2P_EIO && u->staging == NULL) {
@@ -294,8 +317,7 @@ static void note_displaced(struct pattern_update *u,
     free(path);
 }
 
-int update_patterns_note_plan(struct profiledb *db,
-                              const struct item_record *wanted,
+int update_patterns_note_plan(const struct update_patterns_task *task,
                               const struct plan_top *home,
                               const struct buf *steps, struct err *e)
 {
@@ -303,11 +325,12 @@ int update_patterns_note_plan(struct profiledb *db,
     struct pattern_update u;
     struct plan_step s;
 
-    if (!wanted->manifest->is_directory) {
+    if (!task->wanted->manifest->is_directory) {
         return 0;
     }
-    u = begin(db, wanted);
-    rules_sample_replaced(db, u.top);
+    u = begin(task->db, task->wanted);
+    u.previous = task->previous;
+    rules_sample_replaced(task->db, u.top);
     while (planfile_unpack(&rest, &s)) {
         note_departure(&u, home, &s);
         note_arrival(&u, &s);

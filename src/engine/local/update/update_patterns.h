@@ -10,13 +10,20 @@
 struct buf;
 struct err;
 struct item_record;
+struct manifest;
 struct plan_top;
 struct profiledb;
 
-/* Before the packed `steps` (planfile.h) turn a copy into `wanted`. Returns 0,
- * or P2P_EIO if it is unknown what is private so far. */
-int update_patterns_note_plan(struct profiledb *db,
-                              const struct item_record *wanted,
+struct update_patterns_task {
+    struct profiledb *db;
+    const struct manifest *previous; /* the version that the copy has */
+    const struct item_record *wanted;
+};
+
+/* Before the packed `steps` (planfile.h) carry out the task. Returns 0, P2P_EIO
+ * if it is unknown what is private so far, or P2P_ECANCELED if the engine is
+ * ending. */
+int update_patterns_note_plan(const struct update_patterns_task *task,
                               const struct plan_top *home,
                               const struct buf *steps, struct err *e);
 
