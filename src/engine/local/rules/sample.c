@@ -187,6 +187,17 @@ const char *sample_next_path(struct unpack *sample)
     return unpack_file(sample, &f) ? f.path : NULL;
 }
 
+bool sample_is_full(const struct buf *sample)
+{
+    struct unpack u = sample_unpack(sample);
+    unsigned count = 0;
+
+    while (sample_next_path(&u) != NULL) {
+        count++;
+    }
+    return count >= PART_FILES;
+}
+
 static bool has_size(const struct stat *status, const struct sampled_file *f)
 {
     return (uint32_t)status->st_size + 1 == f->sum >> 32;

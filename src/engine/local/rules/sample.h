@@ -17,6 +17,8 @@ void sample_take(const char *top, struct buf *out);
  * those of its entry `name`, or of all entries but the set `skipped`. */
 void sample_take_entry(int dir, const char *name, struct buf *out);
 void sample_take_others(int dir, const struct map *skipped, struct buf *out);
+/* Whether a sample of those two functions has no room for more files. */
+bool sample_is_full(const struct buf *sample);
 
 void sample_copy(struct buf *to, const struct buf *from);
 struct unpack sample_unpack(const struct buf *sample);

@@ -325,6 +325,7 @@ static bool resample(const struct rules *r, int dir, struct unpublished_file *f)
     struct storage_stamp own, parent;
     struct stat status, parent_status;
     struct map *skipped;
+    bool may_gain_neighbours;
 
     if (fstat(dir, &parent_status) < 0 ||
         fstatat(dir, name, &status, AT_SYMLINK_NOFOLLOW) < 0) {
@@ -332,8 +333,10 @@ static bool resample(const struct rules *r, int dir, struct unpublished_file *f)
     }
     storage_make_stamp(&status, &own);
     storage_make_stamp(&parent_status, &parent);
-    if (parent.mtime_ns == f->directory_mtime_ns &&
-        own.mtime_ns == f->mtime_ns && sample_is_current(dir, &f->own) &&
+    may_gain_neighbours = parent.mtime_ns != f->directory_mtime_ns &&
+                          !sample_is_full(&f->neighbours);
+    if (!may_gain_neighbours && own.mtime_ns == f->mtime_ns &&
+        sample_is_current(dir, &f->own) &&
         sample_is_current(dir, &f->neighbours)) {
         return false;
     }
@@ -424,7 +427,8 @@ void unpublished_search_store(struct rules *r, bool is_whole)
         if (s->file->state != UNPUBLISHED_DEPARTED) {
             update(r, s, is_whole);
         } else if (s->is_found && is_served(r)) {
-            unpublished_remove(all->stored, s->file);
+            /* The lists still point to it, for later questions. */
+            unpublished_delete_row(all->stored, s->file);
         }
     }
 }

@@ -3,6 +3,7 @@
 
 #include "engine/local/store/unpublished.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,6 +19,9 @@
 /* A file that is saved by a rename, and has no neighbours, departs with each
  * save. This limits the rows that one path can leave behind. */
 enum { DEPARTURES_MAX = 256 };
+
+/* Counts the changes to these rows. It rises after each one is visible. */
+static atomic_uint_fast64_t changes;
 
 static char *key_of(const struct unpublished_file *f)
 {
@@ -102,7 +106,10 @@ struct unpublished *unpublished_load(struct profiledb *db, const char *group)
 {
     struct unpublished *u = mem_alloc(sizeof *u);
 
-    *u = (struct unpublished){db, mem_printf(KEY_PREFIX, group), map_new(), 0};
+    *u = (struct unpublished){.db = db,
+                              .prefix = mem_printf(KEY_PREFIX, group),
+                              .files = map_new(),
+                              .changes = atomic_load(&changes)};
     u->code = profiledb_each(db, PROFILEDB_META, u->prefix, strlen(u->prefix),
                              on_row, u);
     return u;
@@ -115,6 +122,11 @@ void unpublished_free(struct unpublished *u)
         free(u->prefix);
         free(u);
     }
+}
+
+bool unpublished_is_current(const struct unpublished *u)
+{
+    return u->code == 0 && u->changes == atomic_load(&changes);
 }
 
 void unpublished_store(const struct unpublished *u,
@@ -133,6 +145,7 @@ void unpublished_store(const struct unpublished *u,
     pack_bytes(&value, buf_head(&f->neighbours), buf_length(&f->neighbours));
     profiledb_put(u->db, PROFILEDB_META, key, strlen(key), buf_head(&value),
                   buf_length(&value));
+    atomic_fetch_add(&changes, 1);
     buf_close(&value);
     free(key);
 }
@@ -157,11 +170,18 @@ void unpublished_store_departed(const struct unpublished *u,
     unpublished_store(u, &departed);
 }
 
+void unpublished_delete_row(const struct unpublished *u,
+                            const struct unpublished_file *f)
+{
+    metarow_set(u->db, row_key(u, f), NULL);
+    atomic_fetch_add(&changes, 1);
+}
+
 void unpublished_remove(struct unpublished *u, struct unpublished_file *f)
 {
     char *key = key_of(f);
 
-    metarow_set(u->db, row_key(u, f), NULL);
+    unpublished_delete_row(u, f);
     free_file(map_remove_text(u->files, key));
     free(key);
 }
@@ -170,4 +190,5 @@ void unpublished_forget(struct profiledb *db, const char *group,
                         const char *path)
 {
     metarow_set(db, mem_printf(KEY_PREFIX "%s", group, path), NULL);
+    atomic_fetch_add(&changes, 1);
 }

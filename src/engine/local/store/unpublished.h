@@ -40,12 +40,15 @@ struct unpublished {
     char *prefix;
     /* The key is the path, with a suffix if the file has departed. */
     struct map *files;
-    int code; /* 0, or the error of reading the rows */
+    int code;         /* 0, or the error of reading the rows */
+    uint64_t changes; /* of all such rows, before these were read */
 };
 
 /* Read the files of `group`. Never NULL. */
 struct unpublished *unpublished_load(struct profiledb *db, const char *group);
 void unpublished_free(struct unpublished *u); /* NULL is allowed */
+/* Whether no row has changed since `u` was read. Reads nothing. */
+bool unpublished_is_current(const struct unpublished *u);
 
 /* Returns a new file, which replaces any other at `path`. It is not stored. */
 struct unpublished_file *unpublished_add(struct unpublished *u,
@@ -59,6 +62,9 @@ bool unpublished_is_stored(const struct unpublished *u,
 /* Store a copy of `f` that has departed. */
 void unpublished_store_departed(const struct unpublished *u,
                                 const struct unpublished_file *f);
+/* Delete the row of `f`, which stays in `u`. */
+void unpublished_delete_row(const struct unpublished *u,
+                            const struct unpublished_file *f);
 /* Delete the row of `f`, and free it. */
 void unpublished_remove(struct unpublished *u, struct unpublished_file *f);
 /* Delete the row of a path, without an object. */

@@ -108,11 +108,9 @@ static bool is_missed(const struct mirror *s, const struct dirscan *found,
            !place_served_is_away(s->disks, path);
 }
 
-bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
+static bool reload(struct mirror *s)
 {
     struct unpublished *u = unpublished_load(s->unpublished->db, s->group);
-    const struct unpublished_file *f;
-    size_t cursor = 0;
 
     if (u->code < 0) {
         unpublished_free(u);
@@ -123,7 +121,18 @@ bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
     }
     unpublished_free(s->unpublished);
     s->unpublished = u;
-    while ((f = map_next(u->files, &cursor, NULL, NULL)) != NULL) {
+    return true;
+}
+
+bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
+{
+    const struct unpublished_file *f;
+    size_t cursor = 0;
+
+    if (!unpublished_is_current(s->unpublished) && !reload(s)) {
+        return false;
+    }
+    while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
         if ((f->state == UNPUBLISHED_NEW && path_of(s, f) != NULL) ||
             (found->paths != NULL && is_missed(s, found, f))) {
             return false;
