@@ -12,6 +12,7 @@ from typing import Iterator, Optional
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import listed
+from profilelib import change
 from publishlib import version, wait_listed
 from statuslib import entries
 from turnlib import Computer, computers, stopped_when
@@ -193,6 +194,23 @@ def moved_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check(share_elsewhere(bob, moved) == {'sent.raw', 'trip/e'}, 'the lines follow a moved copy')
 
 
+def second_copy(lab: Lab, anna: Client, bob: Client) -> None:
+    author, member = member_copy(lab, anna, bob, '*.raw\n')
+    member.write(**{'own.raw': 'private'})
+    send(author, member, {IGNORE: None, 'sent.raw': 'public', 'edited.raw': 'public'})
+    newest = author.publish(**{'own.raw': 'unknown'})
+    wait_for(lambda: version(bob, 'docs') == newest, 'the version')
+    os.mkdir(lab.path('second'))
+    bob.do('download_file club docs %s/' % lab.path('second'))
+    check(member.read()['own.raw'] == 'private', 'the first copy keeps its version')
+    copy = Path(shutil.copytree(member.top, lab.path('copy')))
+    member.write(**{'edited.raw': 'edited here'})
+    arrived = {'sent.raw', 'edited.raw'}
+    check(share_elsewhere(bob, member.top) == arrived, 'a namesake in another copy proves nothing')
+    bob.do('upload_file %s own' % copy)
+    check(listed_files(bob, 'own', 'copy') == arrived, 'nor does it in a copy of the folder')
+
+
 def enclosed(lab: Lab, anna: Client, bob: Client) -> None:
     author, member = member_copy(lab, anna, bob, '*.raw\n')
     member.write(**{'album/own.raw': 'private'})
@@ -239,6 +257,19 @@ def killed(lab: Lab, anna: Client, bob: Client) -> None:
     check(not share_elsewhere(lap.client, copy), 'and hold in a copy of the folder')
 
 
+def damaged(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {**FILES, IGNORE: '*.raw\n'})
+    lap.write(**{'own.raw': 'private', '.env': 'private'})
+    send(desk, lap, {IGNORE: '!.env\n!own.raw\n'})
+    lap.client.stop()
+    check(change(lap.client, 'UPDATE meta SET checksum = checksum + 1 '
+                 "WHERE CAST(key AS TEXT) LIKE 'replaced lines %'") > 0, 'the row')
+    lap.client.start()
+    check(not share(lap), "after damage, no '!' line counts as written here")
+    follow_advice(lap.client, 'own.raw')
+    check(share(lap) == {'own.raw'}, 'but one that is added later does')
+
+
 PARTS = (removed_line, mixed_directory, local_edits, secrets, keys, watched, linked,
-         additions, moved_copy, enclosed, reverted, restored, killed)
+         additions, moved_copy, second_copy, enclosed, reverted, restored, killed, damaged)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -7,7 +7,7 @@
 #include "engine/local/rules/rules_internal.h"
 
 /* The item whose version has brought a .p2pignore. */
-struct arrival_source {
+struct arrival_item {
     char *text; /* "ITEM DEPTH GROUP"; empty if the item is unknown */
     char *top;  /* of its copy, which is DEPTH directories above that file */
 };
@@ -16,12 +16,12 @@ struct arrival_source {
 char *arrived_files_encode(const struct rules_directory *d,
                            const struct item_record *copy);
 void arrived_files_decode(const struct rules_directory *d, const char *text,
-                          struct arrival_source *out);
-void arrived_files_close(struct arrival_source *source);
+                          struct arrival_item *out);
+void arrived_files_close(struct arrival_item *item);
 
 /* Whether the entry at `path` is published already, or is part of the version
- * that this computer has of that item. */
-bool arrived_files_has(struct rules *r, const struct arrival_source *source,
+ * that this folder has of that item. */
+bool arrived_files_has(struct rules *r, const struct arrival_item *item,
                        const char *path);
 
 #endif /* P2P_ENGINE_RULES_ARRIVED_FILES_H */

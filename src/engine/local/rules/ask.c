@@ -49,7 +49,7 @@ static bool has_arrived(struct rules *r, const char *path,
                         const struct rules_match *m)
 {
     return m->replaced != NULL && m->ignored != PRIVACY_FIRM &&
-           arrived_files_has(r, &m->replaced->source, path);
+           arrived_files_has(r, &m->replaced->item, path);
 }
 
 static struct rules_match match_directory(struct rules *r,

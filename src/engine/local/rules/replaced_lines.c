@@ -18,12 +18,26 @@
 #include "util/text.h"
 #include "wire/ignore_lines.h"
 
-enum { FIELD_SOURCE, FIELD_BEFORE, FIELD_ARRIVED, FIELD_OWN, FIELDS };
+enum { FIELD_ITEM, FIELD_BEFORE, FIELD_ARRIVED, FIELD_OWN, FIELDS };
 
-/* A damaged row may have had any pattern. */
-#define UNKNOWN_FIELDS                                       \
-    REPLACED_SEPARATOR REPLACED_SEPARATOR REPLACED_SEPARATOR \
-        REPLACED_SEPARATOR "*\n"
+/* A damaged row may have had any pattern. A share that finds no file at all
+ * fails before it knows which ones are published, so one file is exempt. */
+#define UNKNOWN_LINES "*\n!/" IGNORE_FILE "\n"
+
+/* Any present line may have arrived. The new row is stored at once, so that a
+ * later edit counts. Returns it; free(). */
+static char *replace_damaged(struct rules *r, const struct rules_directory *d)
+{
+    const char *present = d->text != NULL ? d->text : "";
+    char *row =
+        mem_printf(REPLACED_SEPARATOR
+                   "%s" REPLACED_SEPARATOR
+                   "%s" REPLACED_SEPARATOR REPLACED_SEPARATOR UNKNOWN_LINES,
+                   present, present);
+
+    (void)rules_rows_set(&r->replaced, d->absolute, row);
+    return row;
+}
 
 /* Takes `text`. */
 static void add_text(struct replaced_lines *lines, char *text)
@@ -84,7 +98,7 @@ void replaced_lines_load(struct rules *r, struct rules_directory *d,
     const char *row = map_get_text(r->replaced.values, origin);
     struct replaced_lines *lines = mem_calloc(1, sizeof *lines);
     char *copy =
-        mem_strdup(text_equal(row, ROW_UNKNOWN) ? UNKNOWN_FIELDS : row);
+        text_equal(row, ROW_UNKNOWN) ? replace_damaged(r, d) : mem_strdup(row);
     const char *fields[FIELDS];
     char *rest = copy, *present;
 
@@ -92,7 +106,7 @@ void replaced_lines_load(struct rules *r, struct rules_directory *d,
         fields[i] = rest != NULL ? strsep(&rest, REPLACED_SEPARATOR) : "";
     }
     lines->origin = mem_strdup(origin);
-    arrived_files_decode(d, fields[FIELD_SOURCE], &lines->source);
+    arrived_files_decode(d, fields[FIELD_ITEM], &lines->item);
     present = find_present_text(d, fields);
     apply_edits(lines, present, fields, rest);
     free(present);
@@ -171,7 +185,7 @@ void replaced_lines_free(struct replaced_lines *lines)
     ignore_free(lines->own);
     free(lines->own_text);
     free(lines->origin);
-    arrived_files_close(&lines->source);
+    arrived_files_close(&lines->item);
     free(lines);
 }
 

@@ -12,7 +12,7 @@
 
 #define REPLACED_PREFIX "replaced lines " /* followed by the directory */
 
-/* A row has the source, the text before the last update, the text that it
+/* A row has the item, the text before the last update, the text that it
  * brought, the '!' lines that were written here before it, and then the former
  * texts. No pattern has a control character. */
 #define REPLACED_SEPARATOR "\2"
@@ -22,7 +22,7 @@
 /* What is known about a directory whose .p2pignore an update has replaced. */
 struct replaced_lines {
     char *origin; /* the key of the row */
-    struct arrival_source source;
+    struct arrival_item item;
     char *own_text; /* the present '!' lines that were written here */
     struct ignore *own;
     /* Parts of the former texts. Each has its own '!' lines, so each is matched

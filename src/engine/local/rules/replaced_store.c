@@ -68,14 +68,14 @@ static char *read_source(const char *source)
     return text != NULL ? text : mem_strdup("");
 }
 
-/* A file from the trash leaves the source as it was. free(). */
-static char *describe_source(const struct rules_directory *d,
-                             const struct item_record *copy)
+/* A file from the trash leaves the item as it was. free(). */
+static char *describe_item(const struct rules_directory *d,
+                           const struct item_record *copy)
 {
     if (copy != NULL) {
         return arrived_files_encode(d, copy);
     }
-    return mem_strdup(d->replaced != NULL ? d->replaced->source.text : "");
+    return mem_strdup(d->replaced != NULL ? d->replaced->item.text : "");
 }
 
 /* The row follows its directory by the sample of lastnested.c. A deleted file
@@ -115,7 +115,7 @@ void rules_replace_patterns(struct rules *r, const struct rules_replacement *x)
                     : ignore_lines_minus(before, "", IGNORE_LINES_INCLUDING);
     char *foreign = ignore_lines_minus(after, own, IGNORE_LINES_INCLUDING);
     char *former = list_former_texts(d, before, after, x->extra_lines);
-    char *item = describe_source(d, x->copy);
+    char *item = describe_item(d, x->copy);
     char *row = mem_printf("%s" REPLACED_SEPARATOR "%s" REPLACED_SEPARATOR
                            "%s" REPLACED_SEPARATOR "%s%s",
                            item, before, after, own, former);
