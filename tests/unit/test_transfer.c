@@ -229,17 +229,18 @@ static struct bitfield *pieces(uint32_t have)
 
 static void end_opening(struct filejob_opened *result)
 {
-    const struct filejob_wish wish = f.wish;
+    struct filejob_wish *wish = mem_dup(&f.wish, sizeof *wish);
     filejob_opened_cb cb = f.on_opened;
 
     result->record = f.download;
-    result->wish = &wish;
+    result->wish = wish;
     f.download = NULL;
     f.wish = (struct filejob_wish){0};
     f.on_opened = NULL;
     cb(f.opened_arg, result);
     item_record_free(result->record);
-    filejob_wish_close(&wish);
+    filejob_wish_close(wish);
+    free(wish);
 }
 
 /* The files are open, and `have` pieces are there. */
