@@ -45,6 +45,19 @@ def copied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
                   'a copy of the entry itself, and files that leave a wildcard')
 
 
+def outgrown(lab: Lab, anna: Client, bob: Client) -> None:
+    """The copy lacks the neighbours that the original has lost, or has gained since."""
+    folder = Folder(anna, MODES[0], 'a b c old/key old/notes new/pin', '/old/key\n/new/pin')
+    folder.expect('a b c old/notes', 'the first version')
+    outside = Path(shutil.copytree(folder.top / 'new', lab.path('outside')))
+    folder.add('new/notes')
+    folder.expect('a b c old/notes new/notes', 'a later neighbour')
+    (folder.top / 'old/notes').unlink()
+    shutil.copytree(folder.top / 'old', folder.top / 'copy')
+    outside.rename(folder.top / 'backup')
+    folder.expect('a b c new/notes', 'copies without those neighbours')
+
+
 def emptied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a inbox/1.jpg inbox/2.jpg inbox/3.jpg', '/inbox/*.jpg')
     folder.expect('a', 'the first version')
@@ -123,7 +136,8 @@ def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check('data/x' in contents(anna, 'copy'), "an edit of a copy's patterns ends them there")
 
 
-PARTS = {**{part.__name__: [part] for part in (allowed_types, similar, second_item, edited_copy)},
+PARTS = {**{part.__name__: [part]
+            for part in (outgrown, allowed_types, similar, second_item, edited_copy)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, emptied, unused_pattern, returned)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -140,21 +140,27 @@ static bool were_moved_singly(const struct evidence *c)
     return is_any_moved;
 }
 
-/* Whether the directory has at least half of the neighbours, not counting those
- * that the recorded directory has lost too. */
+/* The number of sampled neighbours that a whole copy would have. */
+static unsigned count_expected(const struct evidence *c)
+{
+    const int old = directories_open_at(c->r, c->record->path);
+    struct storage_stamp copy = {.ctime_ns = INT64_MAX};
+    unsigned excused;
+
+    (void)private_entry_stamp(c->h, c->dir, &copy);
+    excused = sample_count_excused(c->dir, old, copy.ctime_ns,
+                                   &c->record->neighbours);
+    fd_close(old);
+    return c->neighbours.all - excused;
+}
+
+/* Whether the directory has at least half of them. */
 static bool has_neighbours(const struct evidence *c)
 {
     const struct sample_match *n = &c->neighbours;
-    unsigned lost;
-    int old;
 
-    if (n->present == 0 || 2 * n->present >= n->all) {
-        return n->present > 0;
-    }
-    old = directories_open_at(c->r, c->record->path);
-    lost = sample_count_missing(c->dir, old, &c->record->neighbours);
-    fd_close(old);
-    return 2 * n->present >= n->all - lost;
+    return n->present > 0 &&
+           (2 * n->present >= n->all || 2 * n->present >= count_expected(c));
 }
 
 /* For a directory with nothing but private entries. Picking some of a
@@ -177,7 +183,7 @@ static bool has_same_files(const struct evidence *c,
 {
     const struct sample_match *n = &c->neighbours;
 
-    if (n->all == 0) {
+    if (n->all == 0 || (c->own.equal > 0 && count_expected(c) == 0)) {
         return c->is_new_directory && has_entries(c, entries);
     }
     if (c->own.equal > 0) {

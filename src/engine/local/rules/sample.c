@@ -262,18 +262,21 @@ struct sample_match sample_compare_at(int dir, const struct buf *sample)
     return compare(dir, sample_unpack(sample), UINT_MAX);
 }
 
-unsigned sample_count_missing(int one, int other, const struct buf *sample)
+unsigned sample_count_excused(int copy, int original, int64_t copied_ns,
+                              const struct buf *sample)
 {
     struct unpack u = sample_unpack(sample);
-    unsigned missing = 0;
+    unsigned excused = 0;
+    struct sampled_file f;
     struct stat status;
-    const char *path;
 
-    while ((path = sample_next_path(&u)) != NULL) {
-        missing += beneath_stat(one, path, &status) < 0 &&
-                   beneath_stat(other, path, &status) < 0;
+    while (unpack_file(&u, &f)) {
+        if (beneath_stat(copy, f.path, &status) < 0) {
+            excused += f.ctime_ns >= copied_ns ||
+                       beneath_stat(original, f.path, &status) < 0;
+        }
     }
-    return missing;
+    return excused;
 }
 
 bool sample_has_any(int dir, const struct buf *sample)

@@ -35,8 +35,10 @@ struct sample_match {
 /* Look for the sampled files in `top`. */
 struct sample_match sample_compare(const char *top, struct unpack sample);
 struct sample_match sample_compare_at(int dir, const struct buf *sample);
-/* The number of sampled files that neither directory has. */
-unsigned sample_count_missing(int one, int other, const struct buf *sample);
+/* The number of sampled files that `copy` lacks for a reason: `original` lacks
+ * them too, or they have changed since the copy was made at `copied_ns`. */
+unsigned sample_count_excused(int copy, int original, int64_t copied_ns,
+                              const struct buf *sample);
 /* Whether any sampled file is equal. */
 bool sample_has_any(int dir, const struct buf *sample);
 /* Whether the file `name` equals the first sampled one, whatever its name. */
