@@ -326,10 +326,13 @@ class Play:
     # ---- Updates of .p2pignore from elsewhere ----
 
     def take_over_update(self) -> None:
-        """A line that an update has removed does not apply to the files that arrive."""
+        """A line that an update has removed or overruled does not apply to files that arrive."""
         for entry in self.folder.read_back(self.folder.root):
+            included = {line.rsplit('/', 1)[-1] for above in entry.upward() for line in above.lines
+                        if line.startswith('!')}
+            is_included = any(one.name in included for one in entry.upward())
             entry.exemptions = {reason for reason in entry.reasons() if isinstance(reason, Pattern)
-                                and reason.line not in reason.owner.lines}
+                                and (is_included or reason.line not in reason.owner.lines)}
         self.folder.update_markers()
         self.forget_moved_items()
 
@@ -379,6 +382,9 @@ class Play:
 
     def update_from_laptop(self) -> None:
         folder, laptop = self.folder, self.people.laptop
+        # A watch takes no new hidden file, and a second .p2pignore would conflict with hers.
+        is_published = (self.copy_of(self.main) / IGNORE).exists()
+        self.must_share |= folder.root.has_ignore_file and not is_published
         self.publish_main()
         top = Path(laptop.home, '%s-%d' % (self.group, next(folder.numbers)), 'album')
         top.parent.mkdir()
