@@ -367,6 +367,9 @@ class RandomFolder(Folder):
     def move_entry(self, entry: Entry, parent: Entry, name: str) -> None:
         """A new name ends the entry's own privacy, and so does a move away from a wildcard. The
         manual does not say that of other moves, or of a served file that was unpublished."""
+        is_included = any('!' + name in above.lines for above in parent.upward())
+        if is_included and parent.name.startswith(OUTPUT):
+            raise Impossible()  # the model does not weigh a ! line against a wildcard
         reasons = {reason for hold in entry.holds for reason in hold}
         keeps_name = name == entry.name
         is_known_target = parent in self.last_scan and self.last_scan[parent].path == parent.path()
