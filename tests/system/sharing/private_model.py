@@ -31,7 +31,9 @@ from privatelib import MARKER, RandomFolder
 from privateplaylib import (FINDINGS, HELD_BACK, IN_ZIP, LOST, ON_DISK, STUCK, People, Play,
                             files_below, read)
 
-SEEDS = [*range(1, 22)]
+# The last four: a ! line in a lost .p2pignore; a namesake after a copy was deleted; a served copy
+# of an unpublished file; a copy of a parent whose public files an update has moved away.
+SEEDS = *range(1, 22), 29, 53, 72, 95
 PLANTED_SEED = 3  # its mode is `share`
 BATCH = 25
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5
