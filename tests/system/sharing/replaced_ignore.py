@@ -107,6 +107,8 @@ def mixed_directory(lab: Lab, anna: Client, bob: Client) -> None:
     send(desk, lap, {IGNORE: '', 'old/1.x': '1', **dict.fromkeys(arrived, 'same')})
     check(list(lap.read().values()).count('private') == 4, 'files in the way are set aside')
     check(share(lap) == arrived | {'old/1.x'}, 'only the files that arrived are listed')
+    check(not lap.client.ask('share %s club' % (lap.top / 'raw'))['ok'],
+          'a directory with private and arrived files is not shared by its name')
     (lap.top / 'old').rename(lap.top / 'new')
     arrived.add('new/1.x')
     check(share(lap) == arrived, 'they stay when their directory is renamed')

@@ -381,6 +381,13 @@ enum leftout_cause rules_ask_private(struct rules *r, const char *path,
     return rules_judge(&f);
 }
 
+bool rules_is_private_here(struct rules *r, const char *directory)
+{
+    const struct rules_match m = match(r, directory, true);
+
+    return is_private(&m) && has_arrived(r, directory, &m);
+}
+
 bool rules_is_listed(struct rules *r, const char *path, bool is_directory)
 {
     return match(r, path, is_directory).is_listed;

@@ -56,6 +56,9 @@ static struct rules_outer *load_outers(struct profiledb *db, const char *path)
 static enum leftout_cause ask(const struct named_entry *x,
                               const struct rules_outer *o)
 {
+    if (x->is_directory && rules_is_private_here(o->rules, o->inside)) {
+        return LEFTOUT_IGNORED;
+    }
     return rules_ask_private(o->rules, o->inside, x->is_directory, false);
 }
 

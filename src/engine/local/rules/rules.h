@@ -172,6 +172,9 @@ bool rules_may_have_published_key(const struct rules *r, const char *path);
 /* The verdict on a file that need not exist, and on the directories above
  * it. */
 enum leftout_cause rules_ask_path(struct rules *r, const char *path);
+/* Whether a private directory is published only for the files that have
+ * arrived in it. What is made there on this computer stays private. */
+bool rules_is_private_here(struct rules *r, const char *directory);
 /* The verdict by privacy alone, on `path` and the directories above it. A file
  * that is not published is opened, to look for a private key. */
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
