@@ -58,6 +58,19 @@ def outgrown(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a b c new/notes', 'copies without those neighbours')
 
 
+def pruned(lab: Lab, anna: Client, bob: Client) -> None:
+    """Each copy keeps another photo, so some have none of the sampled ones."""
+    photos = ['2024/%d.jpg' % number for number in range(12)]
+    folder = Folder(anna, MODES[0], ' '.join([*photos, '2024/taxes/x']), '2024/taxes/')
+    folder.expect(' '.join(photos), 'the first version')
+    kept = ['best%d/%d.jpg' % (number, number) for number in range(12)]
+    for path in kept:
+        copy = Path(shutil.copytree(folder.top / '2024', (folder.top / path).parent))
+        for photo in set(copy.glob('*.jpg')) - {folder.top / path}:
+            photo.unlink()
+    folder.expect(' '.join(photos + kept), 'copies that have lost most of their photos')
+
+
 def emptied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a inbox/1.jpg inbox/2.jpg inbox/3.jpg', '/inbox/*.jpg')
     folder.expect('a', 'the first version')
@@ -137,7 +150,7 @@ def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS = {**{part.__name__: [part]
-            for part in (outgrown, allowed_types, similar, second_item, edited_copy)},
+            for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, emptied, unused_pattern, returned)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/sample.h"
@@ -209,6 +210,29 @@ static const struct sample_match *entries_in(const struct evidence *c,
     return &record->comparison;
 }
 
+/* A copy may have been pruned of the sampled neighbours, so look for its own
+ * files in the original. No directory is copied into itself, however: that is
+ * "cp app README release". */
+static bool is_pruned_copy(const struct evidence *c,
+                           const struct rules_directory *d)
+{
+    struct buf sample;
+    bool is;
+    int old;
+
+    if (!c->is_new_directory || c->own.equal == 0 ||
+        mounts_is_below(d->absolute, c->record->path)) {
+        return false;
+    }
+    buf_init(&sample, PACK_MAX);
+    sample_take_others(c->dir, c->record->entries, &sample);
+    old = directories_open_at(c->r, c->record->path);
+    is = sample_has_any(old, &sample);
+    fd_close(old);
+    buf_close(&sample);
+    return is;
+}
+
 /* ---- Deciding ------------------------------------------------------------ */
 
 /* Moving files away from a wildcard publishes them. */
@@ -236,7 +260,7 @@ static bool fits_new_entry(const struct evidence *c,
     if (is_first && has_left_wildcard(c)) {
         return false;
     }
-    if (has_same_files(c, entries)) {
+    if (has_same_files(c, entries) || is_pruned_copy(c, d)) {
         return true;
     }
     /* Do not touch the old path without a reason: its disk may hang. */
