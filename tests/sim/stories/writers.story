@@ -8,6 +8,7 @@ $ get album home/
 publish add a
 $ get album home/
 $ share home/album &share
+until copy home/album is being-shared
 run up to 2 steps
 hold workers
 $ revert family album v0 --local &revert
