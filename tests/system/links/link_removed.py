@@ -5,6 +5,7 @@ from pathlib import Path
 
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import ended, gives, is_refused, write
+from statuslib import jump, use_jumping_clock
 
 
 def ends_link(client: Client, line: str) -> bool:
@@ -59,6 +60,14 @@ def main() -> None:
         alice.start()
         alice.do('undo')
         wait_for(lambda: gives(own, '', 'photo'), 'undo to restore the link to a deleted original')
+
+        use_jumping_clock(lab, bob)
+        bob.do('download_file lab memo')
+        group = bob.do('link lab --local')
+        bob.do('remove lab memo')
+        jump(bob, 1)
+        check(is_refused(group, 'memo') and gives(group, 'other', 'other'),
+              "a group's link outlasts the time for undo")
 
         second = Path(lab.path('second'))
         second.mkdir()

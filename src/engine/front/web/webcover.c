@@ -578,8 +578,11 @@ void webcover_expire_removed(struct weblink *l, int64_t now)
     json_object_foreach_safe(l->removed, next, key, removal)
     {
         if (json_integer_value(json_array_get(removal, 1)) <= now) {
+            char *copy = mem_strdup(key); /* the deletion frees `key` */
+
             l->has_lost_items = true;
-            delete_pin(l, key);
+            delete_pin(l, copy);
+            free(copy);
         }
     }
 }
