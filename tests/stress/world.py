@@ -95,6 +95,7 @@ class World:
             computer.run('logout')
         status = computer.run('members lab').status
         if status == NOT_AUTHORISED and computer.run('mygroups').status == NOT_AUTHORISED:
+            computer.run('host stop')  # a TUI's keys can start a tracker that lacks the account
             computer.run('login ' + computer.account)
             status = computer.run('members lab').status
         if status == NOT_FOUND and computer is self.ann:
