@@ -16,6 +16,8 @@
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/trash/trash.h"
+#include "engine/local/update/predecessor_search.h"
+#include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -160,8 +162,39 @@ static void find_by_path(struct source_search *k, int dir, const char *name)
     }
 }
 
+/* A file of one block has no part that could be reused. */
+static void find_predecessors(struct source_search *k,
+                              const struct item_record *base)
+{
+    const struct manifest *m = k->s->m;
+    struct bitfield *wanted = bitfield_new((uint32_t)m->file_count);
+    uint32_t *found = NULL;
+
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (m->files[i].size > MANIFEST_BLOCK && needs_source(k->s, i)) {
+            (void)bitfield_set(wanted, i);
+        }
+    }
+    if (bitfield_count(wanted) > 0) {
+        found = predecessor_guess(&(struct predecessor_task){
+            base->manifest, m, base->chosen, wanted});
+    }
+    for (uint32_t i = 0; found != NULL && i < m->file_count; i++) {
+        if (found[i] != DIFF_NONE) {
+            char *path = path_of(base->manifest, base->layout, base->file_name,
+                                 found[i]);
+
+            (void)offer(k, i, base->directory, path, 1);
+            free(path);
+        }
+    }
+    free(found);
+    bitfield_free(wanted);
+}
+
 void sources_find(struct storage *s, int dir, struct profiledb *db,
                   const struct item_record *r, const struct filejob_wish *w,
+                  const struct item_record *base,
                   const struct item_record *const *copies, size_t count)
 {
     struct source_search k = {
@@ -186,7 +219,8 @@ void sources_find(struct storage *s, int dir, struct profiledb *db,
     }
     find_in_siblings(&k, &w->siblings);
     find_by_path(&k, dir, plain);
-    if (s->has_base) {
+    if (base != NULL) {
+        find_predecessors(&k, base);
         find_by_path(&k, dir, s->name);
     }
     map_free(k.roots, NULL);

@@ -7,6 +7,7 @@
  *    such a file in the item's trash
  *    such a file in another item of the group, or its trash (dedup_sources.h)
  *    the file at the same path in another program's plain NAME.part
+ *    the file that it was probably made from (predecessor_search.h)
  *    the file that it replaces
  */
 #ifndef P2P_ENGINE_SOURCES_H
@@ -19,10 +20,12 @@ struct item_record;
 struct profiledb;
 struct storage;
 
-/* Set the sources of `s`, the storage of the download `r`. `copies` are in
- * order of preference. `dir` is the storage's open directory. Worker. */
+/* Set the sources of `s`, the storage of the download `r`. `base` is the
+ * version that it replaces, or NULL. `copies` are in order of preference. `dir`
+ * is the storage's open directory. Worker. */
 void sources_find(struct storage *s, int dir, struct profiledb *db,
                   const struct item_record *r, const struct filejob_wish *w,
+                  const struct item_record *base,
                   const struct item_record *const *copies, size_t count);
 
 #endif /* P2P_ENGINE_SOURCES_H */

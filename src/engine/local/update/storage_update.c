@@ -604,7 +604,7 @@ static void find_sources(const struct opener *o, struct storage *s)
     if (o->newer != NULL && o->r->mode == ITEM_REPAIR) {
         copies[count++] = o->newer;
     }
-    sources_find(s, o->dir, o->db, o->r, o->w, copies, count);
+    sources_find(s, o->dir, o->db, o->r, o->w, o->base, copies, count);
     free(copies);
 }
 
