@@ -16,6 +16,8 @@
 #include <cmocka.h>
 
 #include "../lib/sample.h"
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/profiledb.h"
@@ -484,12 +486,17 @@ static void fill_takes_only_what_is_intact(void **unused)
 
 /* ---- What others put into the staging ----------------------------------- */
 
-static void begin_file(void)
+static void require_guard(void)
 {
     if (!guard_works(home)) {
         print_message("skipped: the disk keeps no exact file times\n");
         skip();
     }
+}
+
+static void begin_file(void)
+{
+    require_guard();
     want_file();
     assert_int_equal(open_download(), 0);
     write_piece(0);
@@ -570,6 +577,70 @@ static void open_moves_strangers_to_the_trash(void **unused)
     assert_int_equal(size_of("top/d"), -1);
 }
 
+/* The next version overtakes the download, and calls its file "a" "a2". */
+static void overtake_with_rename(void)
+{
+    static const struct manifest_hasher hasher = {sha256_digest,
+                                                  merkle_file_root};
+    struct item_record *previous = item_record_copy(r);
+    const struct manifest_file *a = &previous->manifest->files[A];
+    struct manifest_source_file file = {.path = "a2",
+                                        .size = a->size,
+                                        .layer = a->layer,
+                                        .piece_count = a->piece_count};
+    const struct manifest_source source = {.name = "top",
+                                           .is_directory = true,
+                                           .piece_length = PIECE,
+                                           .files = &file,
+                                           .file_count = 1};
+    struct manifest *m;
+
+    memcpy(file.root, a->root, sizeof file.root);
+    assert_int_equal(manifest_build(&source, &hasher, &m, NULL), 0);
+    want(m, 2, "top");
+    wish.previous = previous;
+    assert_int_equal(open_download(), 0);
+}
+
+static void begin_folder(void)
+{
+    require_guard();
+    want_folder(1, "top");
+    assert_int_equal(open_download(), 0);
+    write_piece(0);
+}
+
+static void open_renames_a_staged_file(void **unused)
+{
+    uint8_t leaves[PIECE / MANIFEST_BLOCK][32];
+    bool matches;
+
+    (void)unused;
+    begin_folder();
+    overtake_with_rename();
+    assert_int_equal(storage_hash_piece(s, 0, leaves, &matches, NULL), 0);
+    assert_true(matches);
+    /* As if a kill had come before the new version was stored. */
+    want_folder(1, "top");
+    download();
+    assert_int_equal(size_of("top/a2"), -1);
+    assert_int_equal(count_trash(), 0);
+}
+
+static void open_keeps_an_edit_of_a_renamed_file(void **unused)
+{
+    char *path;
+
+    (void)unused;
+    begin_folder();
+    path = mem_join(r->staging, "a");
+    scribble(path, 5, "mine", 4);
+    overtake_with_rename();
+    assert_int_equal(storage_rescue_all(s, NULL), 0);
+    assert_int_equal(count_trash(), 1);
+    free(path);
+}
+
 static void storage_finish_some_names_whole_files(void **unused)
 {
     struct bitfield *verified = bitfield_new(4);
@@ -614,6 +685,8 @@ int main(void)
         TEST(storage_claim_knows_our_own_bytes),
         TEST(storage_rescue_all_before_a_removal),
         TEST(open_moves_strangers_to_the_trash),
+        TEST(open_renames_a_staged_file),
+        TEST(open_keeps_an_edit_of_a_renamed_file),
         TEST(storage_finish_some_names_whole_files),
     };
 

@@ -305,6 +305,7 @@ static int open_download(struct filejob_opening *o)
     const bool was_loading = previous != NULL && !previous->complete;
     const bool goes_on =
         was_loading && item_is_one_version(previous, o->record);
+    const bool overtakes = was_loading && !goes_on;
     struct filejob_opened *out = &o->result;
     int rv = goes_on ? check_begun(o) : 0;
 
@@ -315,10 +316,10 @@ static int open_download(struct filejob_opening *o)
         return rv;
     }
     if (!(goes_on && storage_was_begun(out->storage)) &&
-        o->record->manifest->piece_count > JOURNAL_NEEDLESS) {
+        (overtakes || o->record->manifest->piece_count > JOURNAL_NEEDLESS)) {
         rv = drop_journal(o);
     }
-    rv = rv == 0 ? begin_download(o, was_loading && !goes_on) : rv;
+    rv = rv == 0 ? begin_download(o, overtakes) : rv;
     if (rv == 0 && storage_was_begun(out->storage)) {
         rv = goes_on ? read_journal(o) : check_all(o);
     }
@@ -334,7 +335,7 @@ static int open_download(struct filejob_opening *o)
     } else if (previous != NULL) {
         rv = save_new(o, o->record);
     }
-    if (rv == 0 && was_loading && !goes_on) {
+    if (rv == 0 && overtakes) {
         (void)storage_finish_some(out->storage, out->verified, NULL);
     }
     return rv;

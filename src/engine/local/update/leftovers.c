@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
@@ -18,6 +19,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/predecessor_search.h"
 #include "engine/local/trash/trash.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -32,6 +34,7 @@ struct leftovers {
     const struct item_record *item;
     int dir;
     struct map *downloaded, *kept; /* sets of paths */
+    struct bitfield *parked;       /* files that wait for their new names */
     /* Created and locked when the first file goes to the trash; else NULL. */
     char *trash;
     struct keylock lock;
@@ -74,26 +77,40 @@ static void find_downloaded(struct leftovers *l, const struct item_record *r)
     beneath_cache_close(&cache);
 }
 
-/* Mark a needed file to stay. If the overtaken version wrote it, it gets its
- * new size and our sign, so that storage_claim() does not take it for the
- * user's. */
-static void keep_file(struct leftovers *l, size_t file, bool is_overtaken)
+/* A file with a second name may also lie outside the staging. */
+static bool is_usable(const struct leftovers *l, const char *path)
+{
+    struct stat status;
+
+    return beneath_stat(l->dir, path, &status) == 0 &&
+           S_ISREG(status.st_mode) && status.st_nlink == 1;
+}
+
+/* If the overtaken version wrote the file, give it its new size and our sign,
+ * so that storage_claim() does not take it for the user's. */
+static void take_over(const struct leftovers *l, const char *path,
+                      uint64_t size)
+{
+    struct stat status;
+    const int fd = map_get_text(l->downloaded, path) != NULL
+                       ? beneath_open_file(l->dir, path, O_RDWR, &status)
+                       : -1;
+
+    if (fd >= 0 && ftruncate(fd, (off_t)size) == 0) {
+        guard_put(fd, GUARD_OURS);
+    }
+    fd_close(fd);
+}
+
+/* Mark a needed file to stay. */
+static void keep_file(struct leftovers *l, size_t file)
 {
     const struct planfile f =
         planfile_describe(l->item, l->item->staging, file);
-    struct stat status;
 
-    if (beneath_stat(l->dir, f.path, &status) == 0 && S_ISREG(status.st_mode) &&
-        status.st_nlink == 1) {
-        int fd = is_overtaken && map_get_text(l->downloaded, f.path) != NULL
-                     ? beneath_open_file(l->dir, f.path, O_RDWR, &status)
-                     : -1;
-
+    if (is_usable(l, f.path)) {
         (void)map_put_text(l->kept, f.path, l);
-        if (fd >= 0 && ftruncate(fd, (off_t)f.size) == 0) {
-            guard_put(fd, GUARD_OURS);
-        }
-        fd_close(fd);
+        take_over(l, f.path, f.size);
     }
     planfile_close(&f);
 }
@@ -137,6 +154,18 @@ static void move_to_trash(struct leftovers *l, const char *path)
     }
 }
 
+/* The sign also identifies a file that a crash has left on its way to a new
+ * name. */
+static bool is_ours(const struct leftovers *l, const char *path)
+{
+    struct stat status;
+
+    return map_get_text(l->downloaded, path) != NULL ||
+           (beneath_stat(l->dir, path, &status) == 0 &&
+            S_ISREG(status.st_mode) &&
+            guard_get(status.st_mtim.tv_nsec) == GUARD_OURS);
+}
+
 static void clear(struct leftovers *l, int parent, const char *name,
                   const char *path, unsigned depth)
 {
@@ -150,7 +179,7 @@ static void clear(struct leftovers *l, int parent, const char *name,
         if (is_kept && (depth > 0 || !l->item->manifest->is_directory)) {
             return;
         }
-        if (map_get_text(l->downloaded, path) != NULL) {
+        if (is_ours(l, path)) {
             (void)unlinkat(parent, name, 0);
         } else {
             move_to_trash(l, path);
@@ -171,6 +200,83 @@ static void clear(struct leftovers *l, int parent, const char *name,
     }
 }
 
+/* ---- Files that the new version has renamed ----------------------------- */
+
+static char *parking_path(const struct leftovers *l, uint32_t file)
+{
+    return mem_printf("%s/" EXCLUSION_MOVE "/%u", l->item->staging, file);
+}
+
+static bool rename_staged(const struct leftovers *l, const char *from,
+                          const char *to)
+{
+    return move_file((struct move_path){l->dir, from},
+                     (struct move_path){l->dir, to}) == 0;
+}
+
+/* Park the staged file at `from`, which becomes `file` of the new version. */
+static void park(struct leftovers *l, const char *from, uint32_t file)
+{
+    const struct planfile f =
+        planfile_describe(l->item, l->item->staging, file);
+    char *parked = parking_path(l, file);
+
+    if (strcmp(from, f.path) != 0 && is_usable(l, from) &&
+        rename_staged(l, from, parked)) {
+        if (map_remove_text(l->downloaded, from) != NULL) {
+            (void)map_put_text(l->downloaded, parked, l);
+        }
+        take_over(l, parked, f.size);
+        (void)map_put_text(l->kept, parked, l);
+        (void)bitfield_set(l->parked, file);
+    }
+    free(parked);
+    planfile_close(&f);
+}
+
+/* A new name may still be in use, as after a swap. So renamed files wait in a
+ * directory of their own while the staging is cleared. */
+static void park_renamed(struct leftovers *l, const struct item_record *old,
+                         const struct bitfield *needed)
+{
+    const struct manifest *m = l->item->manifest;
+    uint32_t *found = predecessor_find(
+        &(struct predecessor_task){old->manifest, m, NULL, needed});
+
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (found[i] != DIFF_NONE) {
+            const struct planfile f =
+                planfile_describe(old, l->item->staging, found[i]);
+
+            park(l, f.path, i);
+            planfile_close(&f);
+        }
+    }
+    free(found);
+}
+
+/* Give the parked files their new names, and clear away those that cannot get
+ * one. The next storage_sync() makes the names durable, before the journal
+ * records any piece. */
+static void unpark(struct leftovers *l)
+{
+    char *parking = mem_join(l->item->staging, EXCLUSION_MOVE);
+
+    for (uint32_t i = 0; (i = bitfield_next_set(l->parked, i)) != BITFIELD_NONE;
+         i++) {
+        const struct planfile f =
+            planfile_describe(l->item, l->item->staging, i);
+        char *parked = parking_path(l, i);
+
+        (void)rename_staged(l, parked, f.path);
+        (void)map_remove_text(l->kept, parked);
+        free(parked);
+        planfile_close(&f);
+    }
+    clear(l, l->dir, parking, parking, 1);
+    free(parking);
+}
+
 unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
                          int dir, const struct item_record *overtaken,
                          const struct bitfield *needed)
@@ -183,12 +289,17 @@ unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
     }
     l.downloaded = map_new();
     l.kept = map_new();
+    l.parked = bitfield_new((uint32_t)r->manifest->file_count);
     if (overtaken != NULL) {
         find_downloaded(&l, overtaken);
     }
+    if (overtaken != NULL && needed != NULL &&
+        overtaken->manifest->is_directory && r->manifest->is_directory) {
+        park_renamed(&l, overtaken, needed);
+    }
     for (uint32_t i = 0; needed != NULL && i < r->manifest->file_count; i++) {
-        if (bitfield_test(needed, i)) {
-            keep_file(&l, i, overtaken != NULL);
+        if (bitfield_test(needed, i) && !bitfield_test(l.parked, i)) {
+            keep_file(&l, i);
         }
     }
     if (needed != NULL && r->manifest->is_directory) {
@@ -196,7 +307,11 @@ unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
     }
     find_downloaded(&l, r);
     clear(&l, dir, r->staging, r->staging, 0);
+    if (bitfield_count(l.parked) > 0) {
+        unpark(&l);
+    }
     close_trash(&l);
+    bitfield_free(l.parked);
     map_free(l.downloaded, NULL);
     map_free(l.kept, NULL);
     return l.trashed;

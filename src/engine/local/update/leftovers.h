@@ -13,7 +13,8 @@ struct profiledb;
 /* Clear the staging of `r`; `dir` is the open r->directory. Only the `needed`
  * files stay, and any that cannot be moved. If `needed` is NULL, the staging
  * itself is removed too. `overtaken` (may be NULL) is a version that was being
- * downloaded there before. Returns how many files went to the trash. */
+ * downloaded there before; files that `r` has renamed since get their new
+ * names. Returns how many files went to the trash. */
 unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
                          int dir, const struct item_record *overtaken,
                          const struct bitfield *needed);
