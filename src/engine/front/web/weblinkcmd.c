@@ -200,7 +200,7 @@ static void add_upload(const struct weblinkcmd *m, const char *url,
     core_add_number(rows, "quota", _("Quota"), (uint64_t)m->link->quota);
     core_add_number(rows, "quota_files", _("Files"), WEBINBOX_FILES);
     add(rows, "curl_upload", "curl",
-        mem_printf("curl --fail-with-body%s%s -T FILE \"%s\"",
+        mem_printf("curl -f%s%s -T FILE \"%s\"",
                    pin != NULL ? " -k --pinnedpubkey " : "",
                    pin != NULL ? pin : "", url));
     add(rows, "upload", _("Quota"),
