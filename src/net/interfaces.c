@@ -113,8 +113,10 @@ static bool is_vpn(const struct ifaddrs *a)
             return true;
         }
     }
+    /* Not a mobile modem, nor the IPv4 translator of a network with IPv6. */
     return (a->ifa_flags & IFF_POINTOPOINT) != 0 &&
-           strncmp(a->ifa_name, "ww", 2) != 0; /* a mobile modem */
+           strncmp(a->ifa_name, "ww", 2) != 0 &&
+           strncmp(a->ifa_name, "clat", 4) != 0;
 }
 
 bool interfaces_is_vpn(const char *name)

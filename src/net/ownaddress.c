@@ -64,18 +64,38 @@ static bool is_ipv6(const char *host)
     return strchr(host, ':') != NULL;
 }
 
+/* Returns the interface of the VPN that takes IPv4 to the internet, or 0. */
+static unsigned find_ipv4_vpn(void)
+{
+    struct netlink_route route;
+
+    if (netlink_far_route(AF_INET, NULL, &route) &&
+        interfaces_is_vpn_index(route.interface)) {
+        return route.interface;
+    }
+    return 0;
+}
+
 /* Whether answers from this address to the internet would enter a VPN to which
- * the address does not belong. */
+ * the address does not belong. A VPN for IPv4 alone may instead block IPv6, or
+ * send it to a dummy interface. */
 static bool is_cut_off(const char *host)
 {
     const int family = is_ipv6(host) ? AF_INET6 : AF_INET;
     struct netlink_route route;
     uint8_t ip[16] = {0};
 
-    return inet_pton(family, host, ip) == 1 &&
-           netlink_far_route(family, ip, &route) &&
-           interfaces_is_vpn_index(route.interface) &&
-           !interfaces_owns(route.interface, host);
+    if (inet_pton(family, host, ip) != 1) {
+        return false;
+    }
+    if (!netlink_far_route(family, ip, &route)) {
+        return family == AF_INET6 && find_ipv4_vpn() != 0;
+    }
+    if (interfaces_owns(route.interface, host)) {
+        return false;
+    }
+    return interfaces_is_vpn_index(route.interface) ||
+           (family == AF_INET6 && find_ipv4_vpn() != 0);
 }
 
 /* ---- IPv4 ---- */
@@ -159,6 +179,7 @@ static void find_ipv6(const struct own_candidates *c, struct ownaddress *own)
 {
     struct netlink_address all[ADDRESSES];
     const size_t count = netlink_ipv6_addresses(all, ADDRESSES);
+    const unsigned vpn = find_ipv4_vpn();
     struct netlink_route route;
     int best = -1;
 
@@ -168,6 +189,10 @@ static void find_ipv6(const struct own_candidates *c, struct ownaddress *own)
         const int rank = rank_ipv6(&all[i], &route);
 
         if (at == NULL || !is_far(at) || !all[i].is_preferred) {
+            continue;
+        }
+        /* Even an address that works would reveal what the VPN hides. */
+        if (vpn != 0 && all[i].interface != vpn) {
             continue;
         }
         if (rank > best && !is_cut_off(at->host)) {

@@ -23,7 +23,7 @@ struct ownaddress {
     struct contact outside;
     struct contact lan;    /* IPv4 in the local network, also under a VPN */
     struct contact routed; /* IPv4 towards the internet: `lan`, or a VPN's */
-    struct contact ipv6;   /* public, and as lasting as any */
+    struct contact ipv6;   /* public and lasting; under a VPN, the VPN's */
     struct contact local;  /* for programs on this computer */
     /* Further private addresses, if no router tells which network counts. */
     struct contact spares[OWNADDRESS_SPARES];

@@ -110,9 +110,15 @@ def ipv6(laptop: Laptop) -> None:
           'the moved URL hides no other reason')
     laptop.client.do('resume %s film' % laptop.client.name)
     laptop.start_vpn('metric')
-    laptop.host.ip('-6', 'route', 'add', 'default', 'dev', 'tun0', 'metric', '1')
-    wait_for(lambda: not named(), 'no IPv6 address whose answers a VPN takes')
-    check('ipv6_url' not in laptop.link(), 'nor in a link')
+    wait_for(lambda: not named(), 'no IPv6 address of the home under a VPN')
+    laptop.host.ip('link', 'add', 'sink0', 'up', 'type', 'veth', 'peer', 'name', 'sink1')
+    laptop.host.ip('link', 'set', 'sink1', 'up')
+    for route in ('default dev eth0', 'default dev sink0', 'unreachable default',
+                  'default dev tun0'):
+        laptop.host.ip('-6', 'route', 'replace', *route.split(), 'metric', '1')
+        check('ipv6_url' not in laptop.link(), 'nor in a link, with the route ' + route)
+    laptop.host.ip('addr', 'add', '2001:db8:cc::2/64', 'dev', 'tun0', 'nodad')
+    wait_for(lambda: named() == ['2001:db8:cc::2'], "the VPN's own IPv6 address")
     laptop.client.do('host stop')
 
 
