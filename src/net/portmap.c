@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 
 #include "net/loop.h"
@@ -17,16 +18,12 @@
 #include "util/ipscope.h"
 #include "util/log.h"
 #include "util/mem.h"
-#include "util/ratelimit.h"
 
 enum {
-    /* A new address becomes an entry in the histories of groups, which a router
-     * must not be able to fill: so many at once, then one in so many seconds.
-     */
-    PORTMAP_CHANGES = 6,
-    PORTMAP_CHANGE_S = 1800,
     PORTMAP_END_MS = 2000,
-    PORTMAP_AGAIN_MS = 600000, /* after a router brought the process down */
+    /* After a router brought the process down; doubled each time. */
+    PORTMAP_AGAIN_MS = 15000,
+    PORTMAP_AGAIN_MAX_MS = 600000,
 };
 
 struct portmap {
@@ -38,9 +35,9 @@ struct portmap {
     struct child child;
     struct readable *reports; /* while there is a child */
     struct timer *again;
+    int64_t again_ms;
     struct netwatch *netwatch;
     struct portmap_state state;
-    struct ratelimit changes;
     void (*cb)(void *arg);
     void *arg;
 };
@@ -56,11 +53,11 @@ const char *portmap_word(enum portmap_result result)
 
 static void tell(struct portmap *m, const struct portmap_state *s)
 {
-    if (memcmp(s, &m->state, sizeof *s) != 0) {
-        if (!ratelimit_take(&m->changes, 1, loop_now_ms(m->loop))) {
-            return; /* the next try says it again */
-        }
+    if (s->result != m->state.result) {
         log_info("router", "port %s: %s", m->port, portmap_word(s->result));
+    }
+    if (s->result == PORTMAP_OPEN) {
+        m->again_ms = PORTMAP_AGAIN_MS;
     }
     m->state = *s;
     m->cb(m->arg);
@@ -79,7 +76,8 @@ static void end_child(struct portmap *m, int signal_number)
 static void fail(struct portmap *m, enum portmap_result result)
 {
     end_child(m, SIGKILL);
-    timer_start(m->again, PORTMAP_AGAIN_MS);
+    timer_start(m->again, m->again_ms);
+    m->again_ms = MIN(2 * m->again_ms, PORTMAP_AGAIN_MAX_MS);
     tell(m, &(struct portmap_state){.result = (uint16_t)result});
 }
 
@@ -128,19 +126,6 @@ static void ask(void *arg)
     }
 }
 
-static void forgive(struct portmap *m)
-{
-    ratelimit_init(&m->changes, 1.0 / PORTMAP_CHANGE_S, PORTMAP_CHANGES,
-                   loop_now_ms(m->loop));
-}
-
-/* It may be another router now. */
-static void on_moved(void *arg)
-{
-    forgive(arg);
-    ask(arg);
-}
-
 struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
                             const char *state_dir, void (*cb)(void *arg),
                             void *arg)
@@ -157,8 +142,8 @@ struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
     snprintf(m->port, sizeof m->port, "%u", (unsigned)port);
     m->cb = cb;
     m->arg = arg;
-    forgive(m);
-    m->netwatch = netwatch_new(l, on_moved, m);
+    m->again_ms = PORTMAP_AGAIN_MS;
+    m->netwatch = netwatch_new(l, ask, m);
     m->again = timer_new(l, ask, m);
     timer_start(m->again, 0);
     return m;

@@ -35,18 +35,25 @@
 #include "net/readable.h"
 #include "trust/roster.h"
 #include "util/child.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/ipscope.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/ratelimit.h"
 #include "util/text.h"
 
 enum {
     HOSTCMD_NEWS_MS = 35000, /* more than a router and the DHT are given */
     HOSTCMD_QUIET_MS = 4000, /* a longer wait for the DHT is announced */
     HOSTCMD_RELOAD_MS = 10000,
+    /* A new address becomes an entry in the histories of groups, which a router
+     * must not be able to fill: so many at once, then one in so many seconds.
+     */
+    HOSTCMD_CHANGES = 6,
+    HOSTCMD_CHANGE_S = 1800,
 };
 
 /* A command under way. It waits for p2p-tracker to end, or for the news. */
@@ -73,6 +80,9 @@ struct hostcmd {
     char warned[INVITATION_MAX]; /* the line of the last warning */
     char pin[SESSION_PIN_SIZE];  /* of our tracker; "" until it has run */
     bool has_told_relay;
+    char recorded[INVITATION_MAX]; /* the last line that histories got */
+    struct ratelimit changes;      /* of that line, by clock_boot_ms() */
+    struct timer *next_change;     /* runs while a line waits for the limit */
 };
 
 /* ---- Jobs ---------------------------------------------------------------- */
@@ -207,6 +217,31 @@ static void warn_of_change(struct hostcmd *h, const struct hostnews *n)
     }
 }
 
+static void reset_change_limit(struct hostcmd *h)
+{
+    ratelimit_init(&h->changes, 1.0 / HOSTCMD_CHANGE_S, HOSTCMD_CHANGES,
+                   clock_boot_ms());
+}
+
+/* Whether the tracker's line may be written into histories now. A line counts
+ * once, however many groups there are. */
+static bool may_record(struct hostcmd *h, const struct hostnews *n)
+{
+    const int64_t now = clock_boot_ms();
+    char line[INVITATION_MAX];
+
+    invitation_write(&n->line, line);
+    if (strcmp(line, h->recorded) == 0) {
+        return true;
+    }
+    if (!ratelimit_take(&h->changes, 1, now)) {
+        timer_start(h->next_change, ratelimit_wait_ms(&h->changes, 1, now));
+        return false;
+    }
+    memcpy(h->recorded, line, sizeof line);
+    return true;
+}
+
 void hostcmd_tell_group(struct hostcmd *h, struct group *g)
 {
     const struct hostnews *n = hosting_news(h->hosting);
@@ -235,6 +270,9 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     /* A router that is away for a while makes nobody forget the way in. */
     if (is_public(before) && !is_public(order.argument[1]) &&
         n->reach != HOSTNEWS_VPN && !is_new_name) {
+        return;
+    }
+    if (!may_record(h, n) && before != NULL && !is_new_name) {
         return;
     }
     /* Members who know the name find a closed home at any address. */
@@ -456,6 +494,7 @@ static void started(struct hostjob *j)
         return;
     }
     tell_session(j->task.core);
+    reset_change_limit(j->task.core->host); /* the user may name an address */
     look(j->task.core->host);
     after_news(j, reach);
 }
@@ -783,6 +822,8 @@ struct hostcmd *hostcmd_new(struct core *c)
     h->hosting = hosting_new(c, on_news, h);
     h->offer = hostoffer_new(c, h->hosting);
     h->restart = hostrestart_new(c, on_restarted, h);
+    h->next_change = timer_new(c->loop, on_news, h);
+    reset_change_limit(h);
     c->add_host_addresses = add_addresses;
     return h;
 }
@@ -831,6 +872,7 @@ void hostcmd_session_ready(struct hostcmd *h)
 void hostcmd_free(struct hostcmd *h)
 {
     h->core->add_host_addresses = NULL;
+    timer_free(h->next_change);
     hostrestart_free(h->restart);
     hostoffer_free(h->offer);
     hosting_free(h->hosting);
