@@ -139,7 +139,7 @@ class Laptop:
                 self.host.ip(*line.replace('add', 'del').split())
 
     def set_public_address(self, address: str) -> None:
-        self.router.ip('addr', 'del', self.router.address + '/24', 'dev', 'wan0')
-        self.router.ip('addr', 'add', address + '/24', 'dev', 'wan0')
+        self.router.hang_up()
         self.router.address = address
+        self.router.dial()
         self.guest.ip('neigh', 'flush', 'all')

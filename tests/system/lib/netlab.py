@@ -16,6 +16,7 @@ what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
 """
 import contextlib
 import ctypes
+import functools
 import os
 import re
 import shutil
@@ -192,6 +193,41 @@ class Host:
         return [int(pid) for pid in run('ip', 'netns', 'pids', self.space).split()]
 
 
+@functools.cache
+def sticks_after_gap():
+    """miniupnpd 2.3.10 refuses every later mapping once it has seen wan0 without an address. The
+    lab then restarts it, as its owner must. home_routers has that fault on its own."""
+    version = re.search(r'miniupnpd (\d+)\.(\d+)\.(\d+)', run(MINIUPNPD, '--version'))
+    return version is not None and tuple(map(int, version.groups())) >= (2, 3, 10)
+
+
+class Mapper:
+    """miniupnpd on a router. Its files begin with `path`, and it listens at the UDP `port`."""
+
+    def __init__(self, router, path, port, prefix):
+        self.router, self.path, self.port, self.prefix = router, path, port, prefix
+        self.start()
+
+    def start(self):
+        self.router.run('nft', '-f', '-', input=MAPPER_RULES)
+        with open(self.path + '.log', 'a') as log:
+            self.process = subprocess.Popen(
+                [*self.router.prefix, *self.prefix, MINIUPNPD, '-d', '-f', self.path + '.conf',
+                 '-P', self.path + '.pid'], stdout=log, stderr=log)
+        wait_for(lambda: ':%d ' % self.port in self.router.run('ss', '-uan'), 'miniupnpd')
+
+    def kill(self):
+        self.process.kill()
+
+    def wait(self):
+        self.process.wait()
+
+    def restart(self):
+        self.kill()
+        self.wait()
+        self.start()
+
+
 class Router(Host):
     """A home's router: it hides the hosts behind it, one /24 and one /64.
     It may stand `behind` another one, that of a carrier; then IPv6 ends there."""
@@ -199,6 +235,7 @@ class Router(Host):
     def __init__(self, net, name, number, kind, behind, block):
         super().__init__(net, name, number)
         self.inside = 1  # the last number given to a host
+        self.mapper = None
         self.block = '%s.%d.' % (block, number)
         if behind is None:
             net.join(self, 'wan0')
@@ -217,18 +254,12 @@ class Router(Host):
                  input=RULES % (pre % (self.block + '2') if pre else '', mode))
 
     def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow', prefix=()):
-        """Run miniupnpd, as many real routers do. Returns its process."""
+        """Run miniupnpd, as many real routers do. Returns its Mapper."""
         path = os.path.join(directory, self.name + '-miniupnpd')
         with open(path + '.conf', 'w') as f:
             f.write(MAPPER_CONFIG % (pmp, upnp, rule))
-        self.run('nft', '-f', '-', input=MAPPER_RULES)
-        with open(path + '.log', 'w') as log:
-            process = subprocess.Popen(
-                [*self.prefix, *prefix, MINIUPNPD, '-d', '-f', path + '.conf', '-P', path + '.pid'],
-                stdout=log, stderr=log)
-        port = ':5351 ' if pmp == 'yes' else ':1900 '
-        wait_for(lambda: port in self.run('ss', '-uan'), 'miniupnpd')
-        return process
+        self.mapper = Mapper(self, path, 5351 if pmp == 'yes' else 1900, prefix)
+        return self.mapper
 
     def passed_on(self):
         """{outside port: 'address:port' inside} of what miniupnpd has opened."""
@@ -250,11 +281,18 @@ class Router(Host):
         self.run('nft', '-f', '-', input='table ip gone { chain pre {\n'
                  'type filter hook prerouting priority -300\n'
                  'ip daddr %s drop\n}\n}\n' % self.address)
-        # miniupnpd 2.3.10 refuses every later mapping once it has seen wan0 without an address.
-        self.run('sysctl', '-qw', 'net.ipv4.conf.wan0.promote_secondaries=1')
-        before, self.address = self.address, '11.78.0.%d' % number
+        self.hang_up()
+        self.address = '11.78.0.%d' % number
+        self.dial()
+
+    def hang_up(self):
+        """The line drops, and the router has no public address until dial()."""
+        self.ip('addr', 'del', self.address + '/24', 'dev', 'wan0')
+
+    def dial(self):
         self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')
-        self.ip('addr', 'del', before + '/24', 'dev', 'wan0')
+        if self.mapper and self.mapper.process.poll() is None and sticks_after_gap():
+            self.mapper.restart()
 
     def connect(self, host, name='eth0'):
         """A cable of the house, as fast as it gets."""

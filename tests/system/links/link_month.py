@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A month of a laptop's life, behind miniupnpd and behind routers with quirks. Within a lease of
-each event, the first URL works again. While a VPN or a new public address prevents that, status
-says so.
+each event, the first URL works again. While a VPN, a line that is down or a new public address
+prevents that, status says so.
 
 Each event happens once, in the order that P2P_TEST_SEED gives; with "full", six times."""
 import os
@@ -19,6 +19,7 @@ from laptoplib import Laptop
 from samplelib import preload
 
 MONTH = 30 * 86400
+DROPS = 4  # of the line, in a row
 FEW = 4  # mappings: those of links and of peers, and one of each for the last address
 ROUTERS = ['miniupnpd-upnp', 'miniupnpd-pmp', 'pmp', 'again-718 nameless', 'some-501',
            'lease-402 again-718 trusting']
@@ -70,10 +71,21 @@ class Month:
         clientlib.wait_for(lambda: self.laptop.works(url), "the URL's new form")
         self.laptop.set_public_address(old)
 
+    def drop_line(self) -> None:
+        for _ in range(DROPS):
+            self.laptop.router.hang_up()
+            self.laptop.await_problem(self.link, 'not_mapped')
+            self.laptop.router.dial()
+            self.laptop.await_health(self.link)
+        fresh = self.laptop.link()
+        assert urlsplit(fresh['url']).hostname == self.laptop.router.address, fresh
+        self.laptop.await_health(fresh)
+        self.laptop.client.do('unlink ' + fresh['id'])
+
     def play(self) -> None:
         events = self.rounds * [
             self.change_address, self.sleep, self.nap_and_move, self.restart_router, self.restart,
-            self.crash_and_move, self.use_vpn, self.change_public_address]
+            self.crash_and_move, self.use_vpn, self.change_public_address, self.drop_line]
         self.random.shuffle(events)
         self.laptop.await_health(self.link)
         most = 0
