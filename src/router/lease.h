@@ -5,6 +5,7 @@
 #ifndef P2P_ROUTER_LEASE_H
 #define P2P_ROUTER_LEASE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "crypto/sha256.h"
@@ -28,11 +29,12 @@ struct lease {
     /* This computer's address when it last got a port, or zeros. A mapping to
      * that address outlasts a change of address. */
     uint8_t last_inside[4];
+    bool is_patient;       /* find() waits longer for a silent router */
     struct pmp_answer got; /* as the router says it, whichever way */
 };
 
 /* Each returns 0, P2P_ETIMEDOUT for silence, P2P_EACCES for a no,
- * P2P_ECONNECT from a router without a public address, or P2P_EPROTO.
+ * P2P_ECONNECT from a router that reports no connection, or P2P_EPROTO.
  */
 struct lease_way {
     int (*find)(struct lease *l); /* changes nothing at the router */

@@ -14,12 +14,13 @@
 enum {
     NATPMP_FIRST_MS = 250, /* doubled with each try (RFC 6886, 3.1) */
     NATPMP_FIND_TRIES = 2, /* many routers never answer, and UPnP waits */
+    NATPMP_PATIENT_TRIES = 3,
     NATPMP_TRIES = 4,
 };
 
 static bool speaks_pcp;
 
-/* `rv` is returned when nothing comes. */
+/* `rv` is returned when nothing comes, and P2P_ECLOSED if nothing listens. */
 static int hear(int fd, const struct pmp_request *r, int ms, int rv,
                 struct pmp_answer *out)
 {
@@ -31,7 +32,7 @@ static int hear(int fd, const struct pmp_request *r, int ms, int rv,
         ssize_t size = recv(fd, data, sizeof data, MSG_DONTWAIT);
 
         if (size < 0) {
-            break; /* nothing listens there */
+            return P2P_ECLOSED;
         }
         rv = pmp_read(r, data, (size_t)size, out);
         if (rv != P2P_EPROTO) {
@@ -51,11 +52,19 @@ static void fill_nonce(const struct lease *l, uint8_t out[PMP_NONCE])
     memcpy(out, hash, PMP_NONCE);
 }
 
+static int count_tries(const struct lease *l, enum pmp_kind kind)
+{
+    if (kind != PMP_ADDRESS) {
+        return NATPMP_TRIES;
+    }
+    return l->is_patient ? NATPMP_PATIENT_TRIES : NATPMP_FIND_TRIES;
+}
+
 static int ask(struct lease *l, enum pmp_kind kind, uint32_t seconds)
 {
     struct pmp_request r = {
         .kind = kind, .port = l->port, .wish = l->wish, .seconds = seconds};
-    int tries = kind == PMP_ADDRESS ? NATPMP_FIND_TRIES : NATPMP_TRIES;
+    const int tries = count_tries(l, kind);
     int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     uint8_t data[PMP_SIZE_MAX];
     int rv = P2P_ETIMEDOUT;
@@ -73,7 +82,7 @@ static int ask(struct lease *l, enum pmp_kind kind, uint32_t seconds)
         }
     }
     fd_close(fd);
-    return rv;
+    return rv == P2P_ECLOSED ? P2P_ETIMEDOUT : rv;
 }
 
 static int find(struct lease *l)

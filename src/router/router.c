@@ -21,6 +21,7 @@
 #include "net/portmap.h"
 #include "router/natpmp.h"
 #include "router/upnp.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/ipscope.h"
@@ -41,6 +42,9 @@ struct router {
     uint16_t wanted; /* outside port that others were told; 0: any */
     const struct lease_way *held; /* by which a port was got, or NULL */
     int news;                     /* socket, or -1 */
+    /* For a lease after a router has told a public address, it counts as having
+     * one, also while its line is down. By clock_boot_ms(). */
+    int64_t public_until_ms;
 };
 
 /* From the moment that a port may be open, only the end of the input ends us.
@@ -96,6 +100,17 @@ static uint16_t choose_wish(const struct router *r)
     return r->lease.held_port != 0 ? r->lease.held_port : r->lease.port;
 }
 
+static void note_address(struct router *r)
+{
+    const enum ipscope scope = ipscope_v4(r->lease.got.outside);
+
+    if (scope == IPSCOPE_FAR) {
+        r->public_until_ms = clock_boot_ms() + (int64_t)LEASE_SECONDS * 1000;
+    } else if (scope == IPSCOPE_HOME) {
+        r->public_until_ms = 0;
+    }
+}
+
 /* `best` keeps what says most. */
 static void try_way(struct router *r, const struct lease_way *way,
                     struct portmap_state *best)
@@ -117,6 +132,7 @@ static void try_way(struct router *r, const struct lease_way *way,
         memcpy(l->last_inside, l->gateway.inside, sizeof l->last_inside);
     }
     hold_on(r->held != NULL);
+    note_address(r);
     result = judge(rv, &l->got);
     trace_answer(l, way == &upnp_way ? "UPnP" : "PCP or NAT-PMP", result);
     best->result = (uint16_t)MAX(best->result, result);
@@ -181,6 +197,7 @@ static enum portmap_result look_around(struct router *r)
         give_back(r);
         hold_on(false);
         r->lease.gateway = g;
+        r->public_until_ms = 0;
         alarm(ROUTER_TRY_S);
     }
     if (!has_router) {
@@ -202,6 +219,30 @@ static bool is_carriers(const uint8_t ip[4])
     return ip[0] == 100 && ipscope_v4(ip) == IPSCOPE_HOME;
 }
 
+/* A router reports a fault of its own, a line that is down and carrier-grade
+ * NAT with the same error. Only the address that it tells sets them apart. */
+static enum portmap_result judge_nat(const struct router *r,
+                                     enum portmap_result result)
+{
+    if (clock_boot_ms() < r->public_until_ms) {
+        return result == PORTMAP_HIDDEN ? PORTMAP_REFUSED : result;
+    }
+    if (result < PORTMAP_HIDDEN && is_carriers(r->lease.gateway.inside)) {
+        return PORTMAP_HIDDEN;
+    }
+    return result;
+}
+
+/* The first question is brief, so that UPnP need not wait for it. A busy router
+ * misses that. One without NAT-PMP usually refuses the datagram at once. */
+static void try_patiently(struct router *r, struct portmap_state *best)
+{
+    alarm(ROUTER_TRY_S);
+    r->lease.is_patient = true;
+    try_way(r, &natpmp_way, best);
+    r->lease.is_patient = false;
+}
+
 /* The waits for a silent router, one for each protocol, run side by side. */
 static struct portmap_state ask(struct router *r)
 {
@@ -213,12 +254,14 @@ static struct portmap_state ask(struct router *r)
             upnp_search(&r->lease);
         }
         try_way(r, upnp_first ? &upnp_way : &natpmp_way, &s);
-        if (s.result < PORTMAP_HIDDEN) {
+        if (s.result != PORTMAP_OPEN &&
+            ipscope_v4(r->lease.got.outside) != IPSCOPE_HOME) {
             try_way(r, upnp_first ? &natpmp_way : &upnp_way, &s);
         }
-        if (s.result < PORTMAP_HIDDEN && is_carriers(r->lease.gateway.inside)) {
-            s.result = PORTMAP_HIDDEN;
+        if (s.result == PORTMAP_SILENT) {
+            try_patiently(r, &s);
         }
+        s.result = (uint16_t)judge_nat(r, s.result);
     }
     return s;
 }

@@ -253,12 +253,50 @@ def first(home):
 
 
 def brief(home):
-    said = home.odd('brief')
+    home.odd('brief')
+    one = home.computer()
+    for line in 'host start', 'create_user alice', 'create_group lab':
+        one.do(line)
+
+    def recorded(group):
+        one.do('invite ' + group)  # changes are made in their order
+        return [row['text'] for row in one.do('history ' + group) if row['act'] == 'meet']
+    seen = set()
+    wait_for(lambda: seen.add(one.do('host')['addresses']) or len(seen) > 8,
+             'each renewal of a short lease to bring the newest address')
+    check(len(recorded('lab')) in range(1, 7),
+          'a router has a new address each time: the history takes at most six')
+    one.do('create_group late')
+    wait_for(lambda: recorded('late'), 'a new group to get an address even so')
+    one.do('host start home.example')
+    wait_for(lambda: 'home.example' in ' '.join(recorded('lab')), 'the address that the user names')
+
+
+def drops(home):
+    router = home.router
+    router.open_ports(home.lab.dir)
+    one = home.computer()
+    for line in 'host start', 'create_user alice', 'create_group lab':
+        one.do(line)
+    for _ in range(4):
+        router.hang_up()
+        said = wait_for(lambda: (now := one.do('host'))['router'] != 'open' and now, 'the gap')
+        check(said['router'] != 'hidden', 'a line that is down is not carrier-grade NAT')
+        router.dial()
+        wait_for(lambda: one.do('host')['addresses'].startswith(router.address + ':16666 '),
+                 'the public address after the gap')
+    one.do('invite lab')
+    check([row['act'] for row in one.do('history lab')].count('meet') == 1,
+          'gaps in the line add nothing to the history')
+
+
+def revives(home):
+    home.router.open_ports(home.lab.dir)
     one = home.computer()
     one.do('host start')
-    wait_for(lambda: said().count('map') >= 8, 'a short lease to be renewed')
-    check(one.do('host')['addresses'].startswith('11.78.1.6:'),
-          'a router that has a new address each time is followed only so far')
+    os.kill(process_named(one.host, 'p2p-router'), signal.SIGALRM)
+    wait_for(lambda: one.do('host')['router'] != 'open', "the helper's end")
+    wait_for(lambda: one.do('host')['router'] == 'open', 'a new helper after a timeout')
 
 
 def conflict(home):
@@ -289,7 +327,7 @@ def nonce(home):
 ODD = {'drip': 'nonsense', 'flood': 'nonsense', 'noise': 'nonsense',
        'loopback': 'nonsense', 'escape': 'nonsense', 'detour': 'nonsense',
        'elsewhere': 'silent', 'hidden': 'hidden', 'no': 'refused',
-       'permanent': 'open', 'late': 'open'}
+       'permanent': 'open', 'late': 'open', 'fault': 'refused', 'half': 'open', 'busy': 'open'}
 
 
 def odd(home):
@@ -308,7 +346,8 @@ def main():
     if netlab.MINIUPNPD is None:
         netlab.skip('miniupnpd is not installed')
     screenlib.require_tmux()
-    stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
+    # The long ones first.
+    stories = dict(brief=brief, drops=drops, revives=revives, **dict.fromkeys(ODD, odd))
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
                    gives_up=gives_up, off=off, switch=switch, trial=trial, silent=silent, mute=mute,
                    e729=conflict, e501=conflict, nonce=nonce, first=first,

@@ -30,6 +30,12 @@ def udp(port):
     return s
 
 
+def pmp_result(request):
+    if MODE in ('fault', 'half') and request[1] != 0:  # "network failure"
+        return 3
+    return 2 if MODE == 'no' else 0
+
+
 def pmp_answer(request):
     if MODE == 'noise':
         return b'\xff' * 4 + os.urandom(1000)
@@ -40,7 +46,7 @@ def pmp_answer(request):
                 + request[24:56] + socket.inet_aton(OUTSIDE))
     if MODE in ('pcp', 'nonce'):  # "not this version"
         return bytes([2, 0x80, 0, 1]) + bytes(20)
-    head = struct.pack('!BBHI', 0, 0x80 | request[1], 2 if MODE == 'no' else 0, 1)
+    head = struct.pack('!BBHI', 0, 0x80 | request[1], pmp_result(request), 1)
     if request[1] == 0:
         return head + socket.inet_aton(
             '11.78.1.%d' % next(COUNT) if MODE == 'brief' else OUTSIDE)
@@ -51,6 +57,8 @@ def pmp_answer(request):
 def pmp():
     s = udp(5352 if MODE == 'pcp' else 5351)
     print('ready', flush=True)
+    for _ in range(3 if MODE == 'busy' else 0):
+        s.recvfrom(2000)
     while True:
         request, who = s.recvfrom(2000)
         s.sendto(pmp_answer(request), who)
@@ -99,10 +107,10 @@ def ssdp():
     return s
 
 
-def upnp():
+def upnp(beside=lambda: print('ready', flush=True)):
     threading.Thread(target=serve, args=[socket.create_server(('', 5000))]).start()
     s = ssdp()
-    print('ready', flush=True)
+    threading.Thread(target=beside).start()
     while True:
         who = s.recvfrom(2000)[1]
         if MODE == 'late':  # as UPnP allows
@@ -127,7 +135,9 @@ def mute():
 
 if MODE == 'mute':
     mute()
-elif MODE in ('noise', 'pcp', 'nonce', 'loopback', 'hidden', 'brief', 'no'):
+elif MODE in ('noise', 'pcp', 'nonce', 'loopback', 'hidden', 'brief', 'no', 'fault', 'busy'):
     pmp()
+elif MODE == 'half':  # only UPnP works
+    upnp(pmp)
 else:
     upnp()
