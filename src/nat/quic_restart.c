@@ -52,8 +52,9 @@ void quic_restart_observe(struct quic *q, const ngtcp2_conn_info *info)
             now_ms);
         c->window = info->cwnd;
     }
-    /* Packets that overtake others would starve BBR with a false minimum. */
-    if (2 * info->latest_rtt < info->smoothed_rtt) {
+    /* Packets that overtake others would starve BBR with a false minimum. One
+     * that overtakes in one direction saves at most half of its round trip. */
+    if (3 * info->latest_rtt < 2 * info->smoothed_rtt) {
         c->distrust_ms = now_ms + DISTRUST_MS;
     }
     if (now_ms >= c->distrust_ms &&

@@ -92,6 +92,8 @@ static void note_round_trip(void)
     }
 }
 
+static unsigned line_seed;
+
 /* The percentage of the link's capacity that one stream gets. A paced writer
  * adds a block only while the link's queue is short. */
 static int64_t measure_link(const struct link_model *model, bool is_paced)
@@ -101,7 +103,7 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
     int64_t capacity = 0;
     int from = -1, to = -1;
 
-    start_on_lines(model, 0);
+    start_on_lines(model, line_seed);
     least_round_trip_us = INT64_MAX;
     for (int ms = 0; ms < MAX(MIN_RUN_MS, PHASES * model->phase_ms); ms++) {
         if (ms == WARM_UP_MS) {
@@ -208,6 +210,14 @@ static void fast_link_survives_reordering(void **state)
     assert_false(facts_of(&client).uses_bbr);
     assert_int_equal(facts_of(&client).state, QUIC_OPEN);
     assert_int_equal(facts_of(&server).state, QUIC_OPEN);
+}
+
+/* With this seed, the first packets overtake others in one direction only. */
+static void one_way_reordering_is_no_random_loss(void **state)
+{
+    line_seed = 2;
+    fast_link_survives_reordering(state);
+    line_seed = 0;
 }
 
 /* By the Mathis formula CUBIC gets 5 Mbit/s here. */
@@ -508,6 +518,7 @@ int main(void)
         TEST(speed_on_a_busy_computer),
         TEST(speed_with_reordering),
         TEST(fast_link_survives_reordering),
+        TEST(one_way_reordering_is_no_random_loss),
         TEST(speed_with_random_loss),
         TEST(speed_with_loss_when_latency_rises),
         TEST(long_lossy_path_is_no_queue),
