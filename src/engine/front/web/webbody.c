@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/link_query.h"
 #include "engine/front/web/playback.h"
 #include "engine/front/web/thumbchild.h"
 #include "engine/front/web/webcontents.h"
@@ -921,23 +922,6 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     }
 }
 
-/* A folder's plain ?zip is whole or refused: a script sees no page that could
- * tell it what is missing. Its lists are whole too, or a mirror would delete
- * its copy of a changed file. Only excluded files are always left out. */
-static void read_wishes(const struct httpreq *r, struct webroute *route)
-{
-    bool wants_whole = strcmp(r->query, "zip") == 0;
-
-    route->wants_zip = wants_whole || strcmp(r->query, "zip=available") == 0;
-    route->wants_view = strcmp(r->query, "view") == 0;
-    route->omits_changed =
-        route->wants_zip
-            ? !wants_whole
-            : route->wants_view || ((httpfield_is_browser(r) ||
-                                     strcmp(r->query, "thumb") == 0) &&
-                                    strrchr(r->path, '/')[1] == '\0');
-}
-
 static void begin_request(struct webbodies *all, struct httpd_exchange *x,
                           struct httpreq *r, unsigned attempt)
 {
@@ -964,7 +948,7 @@ static void begin_request(struct webbodies *all, struct httpd_exchange *x,
     httpd_watch(x, &watch, b);
     route->path = mem_strdup(rest);
     route->address = mem_strdup(httpd_address(x));
-    read_wishes(r, route);
+    link_query_read(r, route);
     b->is_bad_search = !websearch_parse(r->query, &b->search);
     route->wants_search = b->search != NULL;
     route->response = b;
