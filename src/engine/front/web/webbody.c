@@ -708,7 +708,8 @@ static void send_folder(struct webbody *b, const struct webpath *p)
 /* For a path that has no file at or below it. */
 static void send_empty_folder(struct webbody *b)
 {
-    char *path = b->route->wants_zip ? NULL : webempty_find(b->route);
+    char *path =
+        b->route->wants_zip ? NULL : webempty_find(b->route, b->route->rest);
 
     if (path != NULL) {
         send_folder(b, &(struct webpath){.is_folder = true});

@@ -32,14 +32,13 @@ static bool is_at_or_below(const char *path, const char *top)
     return length == 0 || path[length] == '/' || path[length] == '\0';
 }
 
-/* Whether extra number `i` is an empty folder at or below the route's path. If
- * so, `*dir` has its paths, whose first `*length` bytes are the route's. */
-static bool is_on_route(const struct webroute *r, size_t i,
+/* Whether extra number `i` is an empty folder at or below `rest`. If
+ * so, `*dir` has its paths, whose first `*length` bytes lead to `rest`. */
+static bool is_on_route(const struct webroute *r, const char *rest, size_t i,
                         struct manifest_file *dir, size_t *length)
 {
     const struct manifest *m = r->items[0]->manifest;
     const struct bitfield *excluded = r->excluded_extras[0];
-    const char *rest = r->rest + (*r->rest == '/');
     bool is_on = true;
 
     *dir = (struct manifest_file){.path = m->extras[i].path,
@@ -52,6 +51,7 @@ static bool is_on_route(const struct webroute *r, size_t i,
     if (!is_at_or_below(dir->path, r->top)) {
         return false;
     }
+    rest += *rest == '/';
     while (is_on && *rest != '\0') {
         const size_t size = strcspn(rest, "/");
         char *name;
@@ -68,13 +68,13 @@ static bool is_on_route(const struct webroute *r, size_t i,
     return is_on;
 }
 
-char *webempty_find(const struct webroute *r)
+char *webempty_find(const struct webroute *r, const char *rest)
 {
     struct manifest_file dir;
     size_t length;
 
     for (size_t i = 0; i < r->items[0]->manifest->extra_count; i++) {
-        if (is_on_route(r, i, &dir, &length)) {
+        if (is_on_route(r, rest, i, &dir, &length)) {
             return webpath_on_disk_below(&dir, strlen(r->top), length);
         }
     }
@@ -102,7 +102,8 @@ void webempty_list(const struct webroute *r, struct webpage_entry **entries,
         size_t length;
         char *name;
 
-        if (!is_on_route(r, i, &dir, &length) || dir.path[length] == '\0') {
+        if (!is_on_route(r, r->rest, i, &dir, &length) ||
+            dir.path[length] == '\0') {
             continue;
         }
         name = webpath_component(m, &dir, next_end(dir.path, length));

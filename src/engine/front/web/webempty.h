@@ -12,10 +12,11 @@ struct webroute;
 /* Both functions take a route that was answered with WEBROUTE_ITEM. They find
  * nothing if its link takes no uploads. */
 
-/* If the route's path is an empty folder or has one below it, returns that path
- * relative to the link's folder, as it is spelled on the disk; else NULL. It is
- * "" for the link's folder itself. The caller frees it. */
-char *webempty_find(const struct webroute *r);
+/* If `rest`, a path like the route's, is an empty folder or has one below it,
+ * returns that path relative to the link's folder, as it is spelled on the
+ * disk; else NULL. It is "" for the link's folder itself. The caller frees it.
+ */
+char *webempty_find(const struct webroute *r, const char *rest);
 
 /* Add the empty folders in the route's folder to the `*count` entries of
  * `*entries`, which is a result of webpath_list(), or NULL. */

@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/webempty.h"
 #include "engine/front/web/webfields.h"
+#include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
 #include "http/httpd.h"
 #include "util/buf.h"
@@ -40,22 +42,68 @@ static void answer(struct httpd_exchange *x, enum webpage_problem problem,
     free(all);
 }
 
+/* Whether the route's path up to `slash` is a folder of its item. */
+static bool has_folder(const struct webroute *r, const char *slash)
+{
+    char *rest = mem_strndup(r->rest, (size_t)(slash + 1 - r->rest));
+    char *empty = NULL;
+    struct webpath p;
+    bool has;
+
+    if (webpath_find(r->items[0]->manifest, r->top, rest, &p)) {
+        has = p.is_folder;
+    } else {
+        empty = webempty_find(r, rest);
+        has = empty != NULL;
+    }
+    free(empty);
+    free(rest);
+    return has;
+}
+
+/* Returns the slash in the route's path that ends its deepest folder that
+ * exists. */
+static const char *find_last_folder(const struct webroute *r)
+{
+    const char *last = r->path;
+
+    if (r->outcome != WEBROUTE_ITEM) {
+        return r->last_directory;
+    }
+    for (const char *at = strchr(r->rest, '/'); at != NULL && has_folder(r, at);
+         at = strchr(at + 1, '/')) {
+        last = at;
+    }
+    return last;
+}
+
+static int count_slashes(const char *path)
+{
+    int count = 0;
+
+    for (; *path != '\0'; path++) {
+        count += *path == '/';
+    }
+    return count;
+}
+
 /* Returns how many folders above the request's URL the way back leads, or -1 if
  * the link has no page to go back to. */
 static int levels_back(const struct httpreq *request,
                        const struct webroute *route,
                        enum webpage_problem problem)
 {
-    int depth = -1; /* of the URL's folder below the link's top */
+    int depth; /* of the URL's folder below the link's top */
 
     if (problem == WEBPAGE_NO_LINK) {
         return -1;
     }
-    for (const char *at = route->path; *at != '\0'; at++) {
-        depth += *at == '/';
+    depth = count_slashes(route->path) - 1;
+    if (depth < 0) {
+        return -1;
     }
-    if (depth < 0 || problem == WEBPAGE_NO_FILE) {
-        return depth;
+    if (problem == WEBPAGE_NO_FILE) {
+        return count_slashes(find_last_folder(route)) - 1;
     }
     if (strrchr(route->path, '/')[1] != '\0') {
         return depth > 0 || webroute_has_pages(route) ? 0 : -1;

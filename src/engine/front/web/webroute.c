@@ -678,6 +678,33 @@ static enum webroute_outcome list_directory(struct webroute *r,
     return WEBROUTE_NO_FILE;
 }
 
+static bool has_directory(struct webroute *r, const struct catalog *k,
+                          const char *slash)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0;
+
+    free(r->prefix);
+    r->prefix = flat_path(r, slash + 1);
+    do {
+        f = catalog_next(k, &cursor);
+    } while (f != NULL && !is_in_directory(r, k, f));
+    mem_set_string(&r->prefix, "");
+    return f != NULL;
+}
+
+static const char *find_last_directory(struct webroute *r,
+                                       const struct catalog *k)
+{
+    const char *last = r->path, *next;
+
+    while ((next = strchr(last + 1, '/')) != NULL &&
+           has_directory(r, k, next)) {
+        last = next;
+    }
+    return last;
+}
+
 static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
 {
     struct webserver_scope scope;
@@ -709,8 +736,12 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
         r->rest = r->path + 1 + strcspn(r->path + 1, "/");
         f = find_labelled(r, k, r->rest);
     }
+    if (f == NULL && r->is_of_group) {
+        r->last_directory = find_last_directory(r, k);
+        return WEBROUTE_NO_FILE;
+    }
     if (f == NULL) {
-        return r->is_of_group ? WEBROUTE_NO_FILE : WEBROUTE_NO_LINK;
+        return WEBROUTE_NO_LINK;
     }
     if (r->wants_view && r->is_of_group && !f->is_directory) {
         (void)list_group(r, k);

@@ -74,6 +74,9 @@ struct webroute {
     char *maker;  /* name of the user who made the link */
     bool is_of_group, is_at_home;
     const char *rest; /* points into `path` */
+    /* For WEBROUTE_NO_FILE: the slash in `path` that ends the deepest directory
+     * that exists. */
+    const char *last_directory;
     int64_t until;
     struct webpage_entry *entries;
     struct webroute_item **items;

@@ -314,7 +314,7 @@ static char *find_folder(const struct webroute *r)
     char *folder = NULL;
 
     if (!webpath_find(m, r->top, r->rest, &p)) {
-        folder = webempty_find(r);
+        folder = webempty_find(r, r->rest);
     } else if (p.is_folder && p.length > 0) {
         folder =
             webpath_on_disk_below(&m->files[p.first], strlen(r->top), p.length);
