@@ -4,6 +4,7 @@
 #include "thumbnail/scale.h"
 
 #include <assert.h>
+#include <jerror.h>
 #include <jpeglib.h>
 #include <setjmp.h>
 #include <stdlib.h>
@@ -23,6 +24,7 @@ struct scaler {
     struct jpeg_compress_struct out;
     struct jpeg_error_mgr errors;
     jmp_buf failed;
+    bool is_damaged;
     struct exif exif;
     JOCTET *profile;
     unsigned profile_size;
@@ -41,9 +43,15 @@ static void on_error(j_common_ptr jpeg)
     longjmp(s->failed, 1);
 }
 
-static void on_warning(j_common_ptr jpeg)
+/* Sound photos cause other warnings, such as for bytes between segments. */
+static void on_message(j_common_ptr jpeg, int level)
 {
-    (void)jpeg;
+    struct scaler *s = jpeg->client_data;
+    const int code = jpeg->err->msg_code;
+
+    (void)level;
+    s->is_damaged |= code == JWRN_HIT_MARKER || code == JWRN_HUFF_BAD_CODE ||
+                     code == JWRN_MUST_RESYNC;
 }
 
 static unsigned smaller(unsigned a, unsigned b)
@@ -206,7 +214,8 @@ __attribute__((noinline)) static bool convert(struct scaler *s, FILE *in,
     if (s->wanted == SCALE_TERMINAL) {
         return write_pixels(s, out);
     }
-    head = (struct thumbmsg_head){.taken = s->exif.taken};
+    head = (struct thumbmsg_head){.taken = s->exif.taken,
+                                  .is_damaged = s->is_damaged};
     if (fwrite(&head, sizeof head, 1, out) != 1) {
         return false;
     }
@@ -222,7 +231,7 @@ static bool scale(FILE *in, unsigned wanted, FILE *out)
     s.in.err = s.out.err = jpeg_std_error(&s.errors);
     s.in.client_data = s.out.client_data = &s;
     s.errors.error_exit = on_error;
-    s.errors.output_message = on_warning;
+    s.errors.emit_message = on_message;
     is_done = convert(&s, in, out);
     jpeg_destroy_compress(&s.out);
     jpeg_destroy_decompress(&s.in);

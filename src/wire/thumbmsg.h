@@ -28,7 +28,8 @@ enum thumbmsg_status {
 };
 
 struct thumbmsg_head {
-    uint32_t taken; /* date of the photo as YYYYMMDD; 0: unknown */
+    uint32_t taken;      /* date of the photo as YYYYMMDD; 0: unknown */
+    uint32_t is_damaged; /* not 0: parts of the picture are missing or wrong */
 };
 
 struct thumbmsg_size {

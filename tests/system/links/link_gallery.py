@@ -96,9 +96,24 @@ def covers(alice: Client) -> None:
              'an edited photo to give way to the next')
 
 
+def corrupt_covers(alice: Client) -> None:
+    sound = encode(landscape((640, 480), 3))
+    corrupt = {'1.jpg': b'no picture', '2.jpg': sound[:100], '3.jpg': sound[:len(sound) // 2]}
+    url = share(alice, 'corrupt', {
+        **{folder + name: body for folder in ('a/', 'b/') for name, body in corrupt.items()},
+        **{'c/%02d.jpg' % n: b'x' for n in range(16)}, 'a/4.jpg': sound[:-2], 'c/z.jpg': sound})
+    cover = get(url + 'a/?thumb')
+    check(cover.body == get(url + 'a/4.jpg?thumb').body and resembles(cover.body, sound)
+          and get(url + 'a/?thumb', {'If-None-Match': cover.fields['etag']}).status == 304,
+          'corrupt photos give way to the first sound one')
+    check(get(url + 'b/?thumb').status == get(url + 'c/?thumb').status == 404,
+          'there is no cover if all are corrupt, or the first sixteen')
+
+
 def bad(alice: Client) -> None:
     sound = encode(SMALL)
-    refused = {'empty.jpg': b'', 'head.jpg': sound[:100], 'noise.jpg': b'\xff\xd8' + bytes(99999),
+    refused = {'empty.jpg': b'', 'zeros.jpg': bytes(999), 'text.jpg': b'<html>',
+               'head.jpg': sound[:100], 'noise.jpg': b'\xff\xd8' + bytes(99999),
                'giant.jpg': claiming(sound, 65000, 65000), 'flat.jpg': claiming(sound, 0, 0)}
     if os.environ.get('INSTRUMENTED') != '':
         refused['hungry.jpg'] = claiming(encode(SMALL, progressive=True), 15000, 15000)
@@ -225,7 +240,7 @@ def without_sandbox(alice: Client) -> None:
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'family')
-        for story in orientations, kinds, covers, bad, single_files, cache:
+        for story in orientations, kinds, covers, corrupt_covers, bad, single_files, cache:
             story(alice)
         bob = lab.member('bob', 'family', alice)
         made_ahead(alice, bob)

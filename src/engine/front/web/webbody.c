@@ -47,6 +47,8 @@ enum {
     /* A look may find changes that the route did not know. The copy is then
      * checked, so the third route knows them all. */
     ZIP_ATTEMPTS = 3,
+    /* Pictures that are tried for a folder's cover; each may be a download. */
+    COVER_ATTEMPTS = 16,
 };
 _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
 
@@ -82,7 +84,9 @@ struct webbody {
 
     bool is_scaling; /* the file goes to `thumb`, not to the guest */
     struct webthumb *thumb;
-    struct buf scaled; /* what is left to send in place of the file */
+    struct buf scaled;         /* what is left to send in place of the file */
+    struct webpath cover_rest; /* a folder's files after the tried ones */
+    unsigned covers_tried;     /* 0: the request is not for a cover */
 
     struct zip *zip;
     struct webzip *layout;
@@ -108,6 +112,7 @@ struct webbodies {
 
 static void pump(void *arg);
 static void pump_scaling(struct webbody *b);
+static void try_next_cover(struct webbody *b);
 static void begin_request(struct webbodies *all, struct httpd_exchange *x,
                           struct httpreq *r, unsigned attempt);
 
@@ -781,6 +786,10 @@ static void end_scaling(struct webbody *b, int code, uint32_t taken)
         fail(b, WEBPAGE_PAUSED);
     } else if (code == 0) {
         send_scaled(b);
+    } else if (code == P2P_EINVAL && b->covers_tried > 0) {
+        close_item(b);
+        buf_clear(&b->fields);
+        try_next_cover(b);
     } else if (code == P2P_ENOTSUP && b->left <= WEBPAGE_SMALL_PICTURE) {
         buf_clear(&b->fields); /* such as a PNG that is named .jpg */
         send_file(b, &b->scope);
@@ -807,6 +816,7 @@ static void pump_scaling(struct webbody *b)
                 .file = &b->route->items[0]->manifest->files[b->file],
                 .source = b->source,
                 .is_tile = asks_for(b, "thumb"),
+                .must_be_whole = b->covers_tried > 0,
                 .on_ready = pump,
                 .arg = b});
     }
@@ -846,14 +856,20 @@ static void start_scaling(struct webbody *b, const struct webpath *p)
     start(b, 1);
 }
 
-static void send_cover(struct webbody *b, struct webpath *p)
+static void try_next_cover(struct webbody *b)
 {
-    if (thumbchild_works() && webpath_find_cover(b->route->items[0]->manifest,
-                                                 b->route->changed[0], p)) {
-        start_scaling(b, p);
-    } else {
+    struct webpath p = b->cover_rest;
+
+    if (!thumbchild_works() || b->covers_tried == COVER_ATTEMPTS ||
+        !webpath_find_cover(b->route->items[0]->manifest, b->route->changed[0],
+                            &p)) {
         send_blank(b, WEBPAGE_NO_FILE);
+        return;
     }
+    b->covers_tried++;
+    b->cover_rest.count -= p.first + 1 - b->cover_rest.first;
+    b->cover_rest.first = p.first + 1;
+    start_scaling(b, &p);
 }
 
 /* False: the request is for the file itself. */
@@ -915,7 +931,8 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     } else if (!webpath_find(r->items[0]->manifest, r->top, r->rest, &p)) {
         send_empty_folder(b);
     } else if (p.is_folder && asks_for(b, "thumb")) {
-        send_cover(b, &p);
+        b->cover_rest = p;
+        try_next_cover(b);
     } else if (p.is_folder) {
         send_folder(b, &p);
     } else if (!send_for_gallery(b, &p)) {

@@ -25,7 +25,7 @@
 #include "wire/manifest.h"
 #include "wire/thumbmsg.h"
 
-enum { CHUNK = 64 * 1024, JPEG_FIRST_BYTE = 0xff };
+enum { CHUNK = 64 * 1024, JPEG_FIRST_BYTE = 0xff, SIGNATURE_MAX = 16 };
 
 /* A lane, so that no tile is stored after the cache was cleared. */
 static const char writers = 0;
@@ -262,17 +262,38 @@ static int step_loaded(struct webthumb *t)
     return P2P_EAGAIN;
 }
 
+/* Whether the file begins like another format that browsers show. */
+static bool is_other_picture(const struct buf *start)
+{
+    static const struct {
+        size_t offset;
+        const char *bytes;
+    } signatures[] = {
+        {0, "\x89PNG"}, {0, "GIF8"}, {0, "BM"}, {8, "WEBP"}, {4, "ftypavi"}};
+
+    for (size_t i = 0; i < sizeof signatures / sizeof *signatures; i++) {
+        const size_t offset = signatures[i].offset;
+        const size_t size = strlen(signatures[i].bytes);
+
+        if (offset + size <= buf_length(start) &&
+            memcmp(buf_head(start) + offset, signatures[i].bytes, size) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Before the cache: a manifest that merely names a root gets nothing, nor does
  * a file that was edited. And no child waits for a download to begin. */
 static int step_first_byte(struct webthumb *t)
 {
-    int got = read_source(t, 1);
+    int got = read_source(t, SIGNATURE_MAX);
 
     if (got < 0) {
         return got;
     }
     if (got == 0 || *buf_head(&t->input) != JPEG_FIRST_BYTE) {
-        return got == 0 ? P2P_EINVAL : P2P_ENOTSUP;
+        return is_other_picture(&t->input) ? P2P_ENOTSUP : P2P_EINVAL;
     }
     t->step = step_loaded;
     return submit(t, load_work);
@@ -290,6 +311,9 @@ int webthumb_read(struct webthumb *t, struct buf *jpeg, uint32_t *taken)
         return P2P_EINVAL;
     }
     memcpy(&head, buf_head(&t->output), sizeof head);
+    if (head.is_damaged != 0 && t->setup.must_be_whole) {
+        return P2P_EINVAL;
+    }
     buf_consume(&t->output, sizeof head);
     *taken = head.taken;
     *jpeg = t->output;

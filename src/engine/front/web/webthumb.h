@@ -43,6 +43,7 @@ struct webthumb_setup {
     struct websource *source; /* borrowed; its range must be the whole file */
     /* True for a square thumbnail, false for a picture of screen size. */
     bool is_tile;
+    bool must_be_whole; /* a JPEG that decodes only in part counts as corrupt */
     void (*on_ready)(void *arg); /* as in struct websource_setup */
     void *arg;
 };
@@ -53,9 +54,10 @@ void webthumb_free(struct webthumb *t); /* at any time; NULL is allowed */
 /* Advance the work. Returns 0 when it is done: `jpeg` is then initialised with
  * the picture, and the caller closes it; `taken` is the photo's date as
  * YYYYMMDD, or 0. After P2P_EAGAIN, call again when this on_ready or the
- * source's is called. Other errors are final: P2P_ENOTSUP for another format
- * than JPEG, P2P_EINVAL for a JPEG that is corrupt or exceeds a limit, P2P_EIO
- * or P2P_ETIMEDOUT if the child fails, and those of websource_read(). */
+ * source's is called. Other errors are final: P2P_ENOTSUP for a picture of
+ * another format, P2P_EINVAL for a file that is corrupt or exceeds a limit,
+ * P2P_EIO or P2P_ETIMEDOUT if the child fails, and those of websource_read().
+ */
 int webthumb_read(struct webthumb *t, struct buf *jpeg, uint32_t *taken);
 
 #endif /* P2P_ENGINE_WEBTHUMB_H */
