@@ -22,7 +22,7 @@ _Static_assert(UPLOADREQ_NAME_MAX == 230 && UPLOADREQ_GUEST_MAX == 96 &&
 
 static struct uploadreq_refusal refusal(int status, const char *text)
 {
-    return (struct uploadreq_refusal){status, text};
+    return (struct uploadreq_refusal){.status = status, .text = text};
 }
 
 static bool read_number(const char *text, uint64_t *out)
@@ -96,8 +96,11 @@ static struct uploadreq_refusal set_names(struct uploadreq *u,
                                           const char *guest, const char *name)
 {
     if (!set_guest(u, guest)) {
-        return refusal(400, "A guest's name has at most 96 bytes, no leading "
-                            "dot and no control character.");
+        return (struct uploadreq_refusal){
+            .status = 400,
+            .text = "A guest's name has at most 96 bytes, no leading dot and "
+                    "no control character.",
+            .is_about_guest = true};
     }
     if (!set_name(u->name, UPLOADREQ_NAME_MAX, name)) {
         return refusal(

@@ -40,6 +40,7 @@ struct uploadreq {
 struct uploadreq_refusal {
     int status; /* HTTP status; 0: the request is accepted */
     const char *text;
+    bool is_about_guest; /* the guest's name is what is refused */
 };
 
 /* Whether `r` belongs to an upload; false if it only reads what is shared. */

@@ -95,6 +95,7 @@ def send(b: Browser, maria: Client, laptop: netlab.Host, url: str, files: list[s
     b.become(browserlib.PHONE, 'light', 'en')
     b.open(url)
     check(not b.value('isSecureContext'), 'the page opens without a warning or a secure context')
+    check('interrupted' not in b.value('document.body.innerText'), 'no upload has begun yet')
     look(b, 'start')
     b.value('document.getElementById("add-guest").value = "%s"' % GUEST)
     maria.do('limit down 100K')
@@ -106,6 +107,8 @@ def send(b: Browser, maria: Client, laptop: netlab.Host, url: str, files: list[s
     b.value('onbeforeunload = null')
     b.become(browserlib.PHONE, 'dark', 'en')
     b.open(url)
+    wait_text(b, 'Choose the same files again')
+    look(b, 'reloaded')
     for path in files:
         os.utime(path, (1, 1))  # an iPhone hands over a fresh copy at each pick
     since = len(b.events)
@@ -142,6 +145,7 @@ def namesakes(b: Browser, lab: clientlib.Lab, url: str) -> None:
     """They differ in one bit: in the first part that the page reads, the second, and the tail."""
     path, size = Path(lab.path('image.bin')), (4 << 20) + 7
     b.open(url)
+    check('interrupted' not in b.value('document.body.innerText'), 'the upload is over')
     for number, at in enumerate([0, 3, size - 4, size - 1], 1):
         data = bytes(at) + b'\x80' + bytes(size - at - 1)
         path.write_bytes(data)
@@ -152,6 +156,8 @@ def namesakes(b: Browser, lab: clientlib.Lab, url: str) -> None:
               'file %d of one name, size and date arrives' % number)
     check(not send_one(b, str(path)) and 'already there: 1' in b.value('document.body.innerText'),
           'an equal one is not sent again')
+    send_one(b, str(path.rename(lab.path('duplicate.bin'))))
+    check('appear here' not in b.value('document.body.innerText'), 'a duplicate is not promised')
 
 
 def left_by_old_page(b: Browser, lab: clientlib.Lab, url: str) -> None:
@@ -205,9 +211,14 @@ def refuse(b: Browser, lab: clientlib.Lab, url: str) -> None:
     large = make_file(lab.path('large.mov'), 1)
     os.truncate(large, 11 << 30)
     choose(b, [make_file(lab.path('.' + GUEST), 1), large, make_photo(lab.path('copy'), 0)])
-    for text in 'Angekommen: 1 / 3 · schon da: 1', GUEST + ': Dieser', 'mov: Das ist mehr':
+    for text in 'Angekommen: 1 / 3 · schon da: 1', GUEST + ': Dieser Datei', 'mov: Das ist mehr':
         wait_text(b, text)
     look(b, 'refused')
+    for guest in '.Mia', 'Thumbs.db':
+        b.value('document.getElementById("add-guest").value = "%s"' % guest)
+        choose(b, [make_file(lab.path('note'), 1)])
+        wait_text(b, 'note: Dein Name „%s“ ist hier nicht erlaubt' % guest)
+    look(b, 'guest-refused')
     b.value('document.body.append(Object.assign(document.createElement("script"),'
             ' {text: "window.ran = 1"}))')
     check(not b.value('window.ran') and not b.seen('Page.javascriptDialogOpening'),

@@ -15,7 +15,7 @@
 
 enum {
     FORM_MAX = 64 * 1024,
-    SCRIPT_WORDS = 16,
+    SCRIPT_WORDS = 17,
     /* A field's maxlength counts UTF-16 units, each up to 3 bytes of UTF-8. */
     GUEST_LENGTH_MAX = UPLOADREQ_GUEST_MAX / 3,
 };
@@ -24,12 +24,12 @@ enum {
 static const char *const keys[SCRIPT_WORDS] = {
     "sending", "waiting", "sent",        "equal",  "name",    "ended",
     "quota",   "full",    "unreadable",  "failed", "reading", "paused",
-    "busy",    "doubt",   "unreachable", "where"};
+    "busy",    "doubt",   "unreachable", "where",  "guest"};
 
 /* HTML; '%' stands for a value. */
 static const struct webform_words {
     const char *language, *add, *guest, *no_script, *later, *reload;
-    const char *at_once, *iphone;
+    const char *at_once, *iphone, *resume;
     const char *of_script[SCRIPT_WORDS];
 } words[WEBPAGE_LANGUAGES] = {
     {"en",
@@ -41,17 +41,19 @@ static const struct webform_words {
      "They are shared at once, and appear here within seconds.",
      "An iPhone sends converted copies from its photo library. To send an "
      "original, save it to Files and choose it there.",
+     "An upload was interrupted. Choose the same files again, and it "
+     "continues where it stopped.",
      {"Sending % – keep this page open", "No connection. Trying again…",
-      "Arrived: %", "already there: %",
-      "This file name, or your name, is not allowed.", "The link has ended.",
-      "It is more than this link still takes.", "The receiver’s disk is full.",
-      "It cannot be read. Choose it again.", "The receiver could not save it.",
-      "Reading % – keep this page open",
+      "Arrived: %", "already there: %", "This file name is not allowed.",
+      "The link has ended.", "It is more than this link still takes.",
+      "The receiver’s disk is full.", "It cannot be read. Choose it again.",
+      "The receiver could not save it.", "Reading % – keep this page open",
       "Transfers are paused. Keep this page open, and it continues by itself.",
       "The folder is not available now. Trying again…",
       "The link may have ended, or the receiver’s computer is off.",
       "It was not sent. Choose it again later to continue.",
-      "They are in the folder %."}},
+      "They are in the folder %.",
+      "Your name “%” is not allowed here. Enter another one."}},
     {"de",
      "Dateien hinzufügen",
      "Dein Name",
@@ -61,9 +63,10 @@ static const struct webform_words {
      "Sie werden sofort geteilt und erscheinen in wenigen Sekunden hier.",
      "Ein iPhone sendet aus der Fotomediathek umgewandelte Kopien. Für ein "
      "Original sichere es in „Dateien“ und wähle es dort aus.",
+     "Das Senden wurde unterbrochen. Wähle dieselben Dateien noch einmal, "
+     "dann geht es an derselben Stelle weiter.",
      {"Sende % – lass diese Seite offen", "Keine Verbindung. Neuer Versuch …",
-      "Angekommen: %", "schon da: %",
-      "Dieser Dateiname oder dein Name ist nicht erlaubt.",
+      "Angekommen: %", "schon da: %", "Dieser Dateiname ist nicht erlaubt.",
       "Der Link ist abgelaufen.", "Das ist mehr, als dieser Link noch annimmt.",
       "Die Festplatte des Empfängers ist voll.",
       "Nicht lesbar. Wähle die Datei noch einmal.",
@@ -73,7 +76,8 @@ static const struct webform_words {
       "Der Ordner ist gerade nicht verfügbar. Neuer Versuch …",
       "Vielleicht ist der Link abgelaufen oder der Empfänger offline.",
       "Nicht gesendet. Wähle die Datei später noch einmal, um fortzufahren.",
-      "Sie liegen im Ordner %."}},
+      "Sie liegen im Ordner %.",
+      "Dein Name „%“ ist hier nicht erlaubt. Gib einen anderen ein."}},
     {"es",
      "Añadir archivos",
      "Tu nombre",
@@ -83,10 +87,12 @@ static const struct webform_words {
      "Se comparten de inmediato y aparecerán aquí en unos segundos.",
      "Un iPhone envía copias convertidas desde la fototeca. Para enviar un "
      "original, guárdalo en Archivos y elígelo allí.",
+     "Se interrumpió un envío. Elige los mismos archivos de nuevo y "
+     "continuará donde se quedó.",
      {"Enviando % – no cierres esta página",
       "Sin conexión. Continuará por sí solo…", "Recibidos: %", "ya estaban: %",
-      "No se admite este nombre de archivo, o tu nombre.",
-      "El enlace ha caducado.", "Es más de lo que este enlace aún admite.",
+      "No se admite este nombre de archivo.", "El enlace ha caducado.",
+      "Es más de lo que este enlace aún admite.",
       "El disco del destinatario está lleno.",
       "No se puede leer. Elígelo de nuevo.",
       "El destinatario no pudo guardarlo.",
@@ -95,7 +101,8 @@ static const struct webform_words {
       "La carpeta no está disponible ahora. Continuará por sí solo…",
       "Quizá el enlace ha caducado o el destinatario no está conectado.",
       "No se envió. Elígelo de nuevo más tarde para continuar.",
-      "Están en la carpeta %."}},
+      "Están en la carpeta %.",
+      "Tu nombre «%» no se admite aquí. Escribe otro."}},
     {"sr",
      "Додај датотеке",
      "Ваше име",
@@ -105,17 +112,19 @@ static const struct webform_words {
      "Деле се одмах и појавиће се овде за неколико секунди.",
      "iPhone из библиотеке фотографија шаље претворене копије. Да бисте "
      "послали оригинал, сачувајте га у апликацији Files и изаберите га тамо.",
+     "Слање је прекинуто. Изаберите поново исте датотеке и наставиће се где "
+     "је стало.",
      {"Шаље се % – не затварајте страницу", "Нема везе. Наставиће се само…",
-      "Стигло: %", "већ постоји: %",
-      "Ово име датотеке или ваше име није дозвољено.", "Линк је истекао.",
-      "То је више него што овај линк још прима.", "Диск примаоца је пун.",
-      "Не може да се прочита. Изаберите је поново.",
+      "Стигло: %", "већ постоји: %", "Ово име датотеке није дозвољено.",
+      "Линк је истекао.", "То је више него што овај линк још прима.",
+      "Диск примаоца је пун.", "Не може да се прочита. Изаберите је поново.",
       "Прималац није могао да је сачува.", "Чита се % – не затварајте страницу",
       "Преноси су паузирани. Не затварајте страницу, наставиће се само.",
       "Фасцикла тренутно није доступна. Наставиће се само…",
       "Можда је линк истекао или је рачунар примаоца искључен.",
       "Није послата. Изаберите је поново касније да наставите.",
-      "Налазе се у фасцикли %."}},
+      "Налазе се у фасцикли %.",
+      "Ваше име „%“ овде није дозвољено. Унесите друго."}},
     {"zh",
      "添加文件",
      "您的名字",
@@ -126,15 +135,17 @@ static const struct webform_words {
      "iPhone "
      "从照片图库发送的是转换后的副本。如需发送原文件，请先将其存储到“文件”，再"
      "从那里选择。",
+     "上传已中断。重新选择相同的文件即可从中断处继续。",
      {"正在发送 %，请保持此页面打开", "连接已断开，将自动继续……", "已送达：%",
-      "已存在：%", "不允许使用此文件名或您填写的名字。", "链接已过期。",
+      "已存在：%", "不允许使用此文件名。", "链接已过期。",
       "超出了此链接的剩余配额。", "接收者的磁盘已满。",
       "无法读取，请重新选择。", "接收者无法保存此文件。",
       "正在读取 %，请保持此页面打开",
       "传输已暂停。请保持此页面打开，之后将自动继续。",
       "文件夹暂时不可用，将自动继续……",
       "链接可能已过期，或接收者的电脑已关机。",
-      "未发送。请稍后重新选择以继续。", "它们位于文件夹 % 中。"}},
+      "未发送。请稍后重新选择以继续。", "它们位于文件夹 % 中。",
+      "此处不允许使用名字“%”，请换一个。"}},
 };
 
 static const char style[] =
@@ -155,7 +166,7 @@ static const char style[] =
     "#add-bar::-webkit-progress-value{background:var(--accent)}"
     "#add-bar::-moz-progress-bar{background:var(--accent)}"
     "#add-form p:not(:empty){margin:.6rem .2rem 0;font-size:.95rem}"
-    "#add-state,#add-form bdi{color:var(--text);font-weight:600}"
+    "#add-state,#add-resume,#add-form bdi{color:var(--text);font-weight:600}"
     "#add-failed{max-height:14rem;overflow:auto}"
     "#add-failed p{padding-left:.6rem;border-left:3px solid #d9534f}";
 
@@ -163,6 +174,9 @@ const char webform_script[] =
     "const $ = id => document.getElementById('add-' + id);"
     "const words = $('form').dataset, queue = [], memory = {};"
     "const given = $('guest').defaultValue;"
+    "const linkTop = words.path.replace(/[^/]+/g, '..');"
+    "const unfinished = 'unfinished' + new URL('./' + linkTop, "
+    "location).pathname;"
     /* `fatal` is why no further file can be sent. */
     "let count, done, sent, equal, total, before, fatal, places;"
     "function stored(key, value) {"
@@ -292,6 +306,8 @@ const char webform_script[] =
     "    Math.min(500 * ++failures, 5000)));"
     "  } else if (x.status === 404) {"
     "   fatal = words.ended;"
+    "  } else if (x.getResponseHeader('P2P-Refused') === 'guest') {"
+    "   return words.guest.split('%').join(guest);"
     "  } else {"
     "   return {400: words.name, 413: words.quota, 507: words.full}[x.status]"
     "    || words.failed;"
@@ -308,12 +324,14 @@ const char webform_script[] =
     " $('where').textContent = '';"
     " if (places.size) $('where').append(start, names, end + ' ');"
     " if ([...places].some(place => !(place + '/').startsWith(words.path)))"
-    "  $('reload').href = words.path.replace(/[^/]+/g, '..');"
+    "  $('reload').href = linkTop;"
     "}"
     "async function run() {"
     " fatal = null;"
     " places = new Set();"
     " $('failed').textContent = '';"
+    " stored(unfinished, 'yes');"
+    " $('resume').hidden = true;"
     " $('bar').hidden = false;"
     " $('after').hidden = true;"
     " for (; queue.length; queue.shift(), done++) {"
@@ -329,7 +347,10 @@ const char webform_script[] =
     "  } else sent++;"
     " }"
     " $('bar').hidden = true;"
-    " $('after').hidden = !sent || fatal === words.ended;"
+    " if (fatal !== words.unreachable) stored(unfinished, '');"
+    " $('soon').hidden = sent === equal;"
+    " $('after').hidden = (sent === equal && !places.size) ||"
+    "  fatal === words.ended;"
     " showPlaces();"
     " if (fatal === words.unreachable) {"
     "  $('failed').prepend(document.createElement('p'));"
@@ -354,6 +375,7 @@ const char webform_script[] =
     "$('choose').onclick = () => $('files').click();"
     "onbeforeunload = e => { if (queue.length) e.preventDefault(); };"
     "$('guest').value = stored('guest' + given) || given;"
+    "$('resume').hidden = !stored(unfinished);"
     /* An iPad calls itself a Mac. */
     "$('iphone').hidden = !(navigator.maxTouchPoints &&"
     " /iPhone|iPad|Macintosh/.test(navigator.userAgent));"
@@ -393,16 +415,19 @@ char *webform_html(const struct webform *form)
     buf_printf(&out,
                "%s</button></div>"
                "<input id=\"add-files\" type=\"file\" multiple hidden>"
+               "<p id=\"add-resume\" hidden>%s</p>"
                "<p id=\"add-iphone\" hidden>%s</p>"
                "<progress id=\"add-bar\" hidden></progress>"
                "<p id=\"add-state\" role=\"status\"></p>"
                "<div id=\"add-failed\" role=\"alert\"></div>"
                "<p id=\"add-after\" hidden><span id=\"add-where\"></span>"
-               "%s <a id=\"add-reload\" href=\"./\">%s</a></p>"
+               "<span id=\"add-soon\">%s </span><a id=\"add-reload\" "
+               "href=\"./\">%s</a></p>"
                "</section><noscript><p>%s</p><br></noscript>\n"
                "<script>%s</script>\n",
-               w->add, w->iphone, form->is_watched ? w->at_once : w->later,
-               w->reload, w->no_script, webform_script);
+               w->add, w->resume, w->iphone,
+               form->is_watched ? w->at_once : w->later, w->reload,
+               w->no_script, webform_script);
     html = mem_strndup((const char *)buf_head(&out), buf_length(&out));
     buf_close(&out);
     return html;

@@ -405,7 +405,8 @@ static int try_name(const struct webinbox *b, struct guest_file *f,
     return rv;
 }
 
-static int give_name(const struct webinbox *b, struct guest_file *f)
+static int give_name(const struct webinbox *b, struct guest_file *f,
+                     struct webinbox_call *call)
 {
     char *directory;
     int rv;
@@ -414,6 +415,7 @@ static int give_name(const struct webinbox *b, struct guest_file *f)
         mem_set_string(&f->folder, NULL);
     }
     rv = find_directory(b, f, &directory);
+    call->is_guest_refused = rv < 0;
     rv = rv < 0 ? rv : P2P_EEXIST;
     for (unsigned number = 1; rv == P2P_EEXIST; number++) {
         char *name = webfolder_numbered(f->name, number, true);
@@ -496,7 +498,7 @@ static int finish(struct webinbox *b, struct guest_file *f,
         return 0;
     }
     rv = rv < 0 ? rv : sync_part(b, f);
-    rv = rv < 0 ? rv : give_name(b, f);
+    rv = rv < 0 ? rv : give_name(b, f, call);
     rv = rv < 0 ? rv : confirm(b, f);
     if (rv == 0) {
         mem_set_string(&call->added, f->path);
@@ -575,14 +577,25 @@ static int check_quota(struct webinbox *b, uint64_t length)
     return fits_quota(b, length) ? 0 : P2P_EFULL;
 }
 
+static int check_names(const struct webinbox *b,
+                       const struct webinbox_call *call, const char *guest)
+{
+    char *directory = below(call->folder, guest);
+    const int rv =
+        webfolder_check_names(&b->folder, b->db, directory, call->upload.name);
+
+    free(directory);
+    return rv;
+}
+
 static int create(struct webinbox *b, struct webinbox_call *call)
 {
     struct uploadreq *u = &call->upload;
     struct guest_file *f;
-    char *directory = below(call->folder, u->guest);
-    int rv = webfolder_check_names(&b->folder, b->db, directory, u->name);
+    int rv = check_names(b, call, u->guest);
 
-    free(directory);
+    /* The guest's name is at fault if another one would be accepted. */
+    call->is_guest_refused = rv == P2P_EINVAL && check_names(b, call, "g") == 0;
     rv = rv < 0 ? rv : check_quota(b, u->length);
     rv = rv < 0 ? rv : check_room(b, u->length);
     if (rv < 0) {

@@ -100,6 +100,8 @@ struct webinbox_call {
      * for an unfinished or skipped upload. The caller frees it. */
     char *directory;
     bool is_skipped; /* not added, as this link already added an equal file */
+    /* With P2P_EINVAL: the guest's name is refused, and not the file's. */
+    bool is_guest_refused;
 };
 /* Run one step of a request. Blocks; call it from a disk job whose lane is
  * `b`. */

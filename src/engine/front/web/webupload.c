@@ -30,6 +30,7 @@ enum { FIELDS_MAX = 2 * HTTPREQ_METADATA_MAX + 9 * MANIFEST_PATH_MAX };
     "Tus-Version: " UPLOADREQ_TUS "\r\n"   \
     "Cache-Control: no-store\r\n"          \
     "X-Content-Type-Options: nosniff\r\n"
+#define GUEST_REFUSED "P2P-Refused: guest\r\n"
 #define TEXT "text/plain; charset=utf-8"
 #define NO_LINK "This link does not work. Ask the sender for a new one."
 
@@ -157,7 +158,7 @@ static void say_failure(struct webupload *u, int code)
         {P2P_ENOENT, 404, "There is no such upload."},
         {P2P_EEXIST, 409, "The upload is at another offset; ask with HEAD."},
         {P2P_ERANGE, 413, "That is more than Upload-Length."},
-        {P2P_EINVAL, 400, "This name cannot be shared here. Choose another."},
+        {P2P_EINVAL, 400, "This file name is not allowed here."},
         {P2P_EPROTO, 400, "The chunks of the body are malformed."},
         {P2P_ETOOBIG, 413, "The file is too large for the receiver's disk."},
         {P2P_ENOSPC, 507, "The receiver's disk is full."},
@@ -169,6 +170,11 @@ static void say_failure(struct webupload *u, int code)
 
     if (code == P2P_EFULL) {
         say_quota(u);
+        return;
+    }
+    if (code == P2P_EINVAL && u->call.is_guest_refused) {
+        say_with(u, 400, FIELDS GUEST_REFUSED,
+                 "This guest's name is not allowed here. Choose another.");
         return;
     }
     while (failures[i].code != code && failures[i].code != 0) {
@@ -361,6 +367,8 @@ static void answer_or_admit(struct webupload *u)
     refusal = uploadreq_parse(u->request, r->path, &u->call.upload);
     if (r->upload.inbox == NULL) {
         say(u, 405, "This link takes no files: it was made without --upload.");
+    } else if (refusal.is_about_guest) {
+        say_with(u, refusal.status, FIELDS GUEST_REFUSED, refusal.text);
     } else if (refusal.status != 0) {
         say(u, refusal.status, refusal.text);
     } else if (u->call.upload.kind == UPLOADREQ_OPTIONS) {
