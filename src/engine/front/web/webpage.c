@@ -106,11 +106,16 @@ static void put_name(const struct webhtml *w, const char *path)
     webhtml_put(w, "</span></div>");
 }
 
+/* With `has_viewer`, a picture opens in the viewer. */
 static void put_row(const struct webhtml *w, const struct webpage_entry *e,
-                    bool can_scale)
+                    bool can_scale, bool has_viewer)
 {
-    webhtml_url(w, "<li><a class=\"row\" href", e->name,
-                e->is_folder ? "/" : "");
+    const char *after = e->is_folder ? "/" : "";
+
+    if (has_viewer && webpage_kind(e) > WEBPAGE_FILM) {
+        after = "?view";
+    }
+    webhtml_url(w, "<li><a class=\"row\" href", e->name, after);
     webhtml_put(w, ">");
     if (!put_thumbnail(w, e, can_scale)) {
         webhtml_put(w, e->is_folder ? "<i class=\"folder\">" : "<i>");
@@ -388,7 +393,8 @@ static void put_part(const struct webhtml *w, const struct webpage *p,
         if (part == PAGE_PART_GRID) {
             put_tile(w, p, i);
         } else {
-            put_row(w, &p->entries[i], p->can_scale);
+            put_row(w, &p->entries[i], p->can_scale,
+                    p->search != NULL && p->is_for_browser);
         }
     }
     if (count > 0) {
@@ -519,7 +525,7 @@ bool webpage_stream_next(struct webpage_stream *s, struct buf *out)
         buf_append(out, buf_head(&s->header), buf_length(&s->header));
     }
     for (size_t i = 0; i < STREAM_ROWS && s->next < s->count; i++) {
-        put_row(&w, &s->entries[s->next++], s->can_scale);
+        put_row(&w, &s->entries[s->next++], s->can_scale, false);
     }
     if (s->next == s->count) {
         webhtml_put(&w, "</ul>");
