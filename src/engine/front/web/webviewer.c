@@ -35,12 +35,15 @@ static const char style[] =
     ".do{grid-template-columns:1fr;margin-bottom:0}}</style>\n";
 
 /* A swipe or an arrow key follows the page's own links. It leaves a zoomed
- * picture and a film's controls alone, and adds nothing to the history. */
+ * picture and a film's controls alone. No step adds to the history, so the
+ * browser's Back leaves the viewer. */
 const char webviewer_script[] =
     "const main = document.querySelector('main');"
     "const link = dx =>"
     " document.querySelector(dx < 0 ? '[rel=next]' : '[rel=prev]');"
     "const go = dx => link(dx) && (location.replace(link(dx).href), true);"
+    "for (const step of [-1, 1].filter(link)) link(step).onclick = e =>"
+    " e.ctrlKey || e.metaKey || e.shiftKey || e.altKey || !go(step);"
     "let start, dx = 0;"
     "function slide(to, seconds) {"
     " main.style.transition = 'transform ' + seconds + 's';"
