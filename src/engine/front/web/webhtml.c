@@ -94,6 +94,7 @@ static const char style[] =
     "footer{margin-top:1.5rem;text-align:center}footer p{margin:.3rem 0}"
     "footer p,.none *{text-wrap:balance}"
     "@media(max-width:39.99rem){.folder+span small *{display:none}}"
+    "@media(max-width:23rem){.do a{padding:.5rem .4rem;font-size:.95rem}}"
     "@media(hover:hover){li>a:hover{background:var(--tint)}"
     "nav a:hover{text-decoration:underline}}"
     "@media(min-width:40rem){.do a{flex:none}.row>span{display:flex;gap:1rem;"

@@ -28,10 +28,11 @@ static const char style[] =
     "border-radius:0}main img{object-fit:scale-down}"
     ".do{display:grid;grid-template-columns:1fr auto 1fr;width:100%;"
     "max-width:32rem;margin:auto;padding:.75rem}"
+    ".do a{flex-wrap:wrap;align-content:center;gap:0 .5rem;padding:.2rem .8rem;"
+    "line-height:1.25;white-space:nowrap}.do a[rel]{min-width:3.1rem}"
     "@media(max-height:30rem){body{grid-template:auto minmax(0,1fr)/1fr 12rem}"
     "main{grid-area:1/1/3}header{flex-wrap:wrap}"
     "header div{flex-basis:7rem}header p{flex:1;padding-left:3.1rem}"
-    ".do a{flex-wrap:wrap;gap:0 .5rem}"
     ".do{grid-template-columns:1fr;margin-bottom:0}}</style>\n";
 
 /* A swipe or an arrow key follows the page's own links. It leaves a zoomed
