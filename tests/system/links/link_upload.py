@@ -95,6 +95,10 @@ def with_curl(alice: Client) -> None:
     added = top / 'guest/Grüße 1.bin'
     check(said == 'Added guest/Grüße 1.bin\n' and added.read_bytes() == DATA * 2
           and added.stat().st_mode & 0o111 == 0 and not parts(top), 'the curl line adds a file')
+    refused = subprocess.run(link['curl_upload'].replace('FILE', '.p2pignore -s --noproxy "*"'),
+                             shell=True, cwd=top, timeout=DEADLINE)
+    check(refused.returncode == 22 and '--fail-with-body' not in link['curl_upload'],
+          'a refusal makes it fail, by an option that curl 7.68 has')
     row = alice.do('links')[-1]
     check((row['quota'], row['added'], row['added_files']) == (10 << 30, 2 * len(DATA), 1),
           'links counts it')
