@@ -29,9 +29,10 @@ enum {
      * because what is partly loaded costs memory and cannot be shared yet. */
     OPEN_BYTES = 64 * 1024 * 1024,
     OPEN_PIECES = 8,
-    SUGGESTED = 64,   /* pieces that are remembered for a peer */
-    NEIGHBOURS = 128, /* small files that are requested together */
-    SMALL_FILE = 4 * PICKER_BLOCK,
+    SUGGESTED = 64, /* pieces that are remembered for a peer */
+    /* Two downloaders that begin a run at the same place request all of it
+     * twice. So a run is at most this part of each one's share of the rest. */
+    RUN_PART = 16,
 };
 #define NO_PIECE BITFIELD_NONE
 #define NO_BLOCK LOAD_NO_BLOCK
@@ -46,9 +47,11 @@ struct picker_peer {
     bool is_reserved;
     uint32_t current; /* piece it works on, or NO_PIECE */
     uint32_t requests;
-    uint32_t neighbour;  /* of the small file begun last, plus 1; 0: none */
-    uint64_t rate;       /* bytes per second at its last pick; 0 unknown */
-    uint32_t *suggested; /* a ring of SUGGESTED; NULL: none yet */
+    uint32_t lacking;         /* pieces */
+    uint32_t next;            /* the piece after its run */
+    uint32_t run;             /* consecutive pieces that we chose for it */
+    uint64_t rate;            /* bytes per second at its last pick; 0 unknown */
+    uint32_t *suggested;      /* a ring of SUGGESTED; NULL: none yet */
     uint32_t suggested_count; /* since ever */
 };
 
@@ -60,7 +63,8 @@ struct picker {
     const void *blocks;
     bool is_sequential;
     uint32_t seeds;
-    uint32_t first; /* all pieces before it are complete */
+    uint32_t downloaders; /* peers that lack a piece */
+    uint32_t first;       /* all pieces before it are complete */
     struct rarity *rarity;
     struct bitfield *verified;
     struct bitfield *complete; /* verified, or all blocks are here */
@@ -270,6 +274,14 @@ static void take_back(struct picker *p, struct load *l, uint32_t peer)
 
 /* ---- Peers -------------------------------------------------------------- */
 
+static void set_lacking(struct picker *p, struct picker_peer *who,
+                        uint32_t pieces)
+{
+    p->downloaders -= who->lacking > 0;
+    who->lacking = pieces;
+    p->downloaders += who->lacking > 0;
+}
+
 void picker_add_peer(struct picker *p, uint32_t peer,
                      const struct bitfield *have)
 {
@@ -281,6 +293,7 @@ void picker_add_peer(struct picker *p, uint32_t peer,
     who->is_used = true;
     who->rate = 0;
     who->is_seed = bitfield_is_full(have);
+    set_lacking(p, who, p->pieces - bitfield_count(have));
     if (who->is_seed) {
         p->seeds++;
     } else {
@@ -293,6 +306,7 @@ void picker_peer_has(struct picker *p, uint32_t peer, uint32_t piece)
     assert(peer < PICKER_PEERS && p->peers[peer].is_used);
     if (!p->peers[peer].is_seed) {
         rarity_up(p->rarity, piece);
+        set_lacking(p, &p->peers[peer], p->peers[peer].lacking - 1);
     }
 }
 
@@ -307,6 +321,7 @@ void picker_peer_lacks(struct picker *p, uint32_t peer, uint32_t piece)
         rarity_add_all(p->rarity);
     }
     rarity_down(p->rarity, piece);
+    set_lacking(p, &p->peers[peer], p->peers[peer].lacking + 1);
     if (l != NULL) {
         take_back(p, l, peer);
         load_drop_if_idle(p, l);
@@ -335,6 +350,7 @@ void picker_remove_peer(struct picker *p, uint32_t peer,
         load_drop_if_idle(p, l);
     }
     assert(who->requests == 0 && who->current == NO_PIECE);
+    set_lacking(p, who, 0);
     free(who->suggested);
     *who = (struct picker_peer){.current = NO_PIECE};
 }
@@ -460,21 +476,52 @@ bool picker_is_endgame(const struct picker *p)
     return rarity_candidates(p->rarity) == 0;
 }
 
-/* Among equally rare pieces a small file's neighbour goes first: files in
- * random order miss every cache, on both disks and in memory. */
-static uint32_t find_rare(struct picker *p, const struct picker_peer *who,
+/* The piece that continues the peer's run, or NO_PIECE. Without other
+ * downloaders a run skips what is here, and wraps around. With them, skipping
+ * would lead to the pieces that they are requesting. */
+static uint32_t continue_run(const struct picker *p,
+                             const struct picker_peer *who,
+                             const struct bitfield *have)
+{
+    const uint32_t others = p->downloaders - (who->lacking > 0);
+    uint32_t piece;
+
+    if (who->run == 0) {
+        return NO_PIECE;
+    }
+    if (others == 0) {
+        piece = rarity_next(p->rarity, have, who->next);
+        return piece != NO_PIECE ? piece : rarity_next(p->rarity, have, 0);
+    }
+    if (who->run >= rarity_candidates(p->rarity) / (others + 1) / RUN_PART ||
+        who->next == p->pieces || !rarity_is_candidate(p->rarity, who->next) ||
+        !bitfield_test(have, who->next)) {
+        return NO_PIECE;
+    }
+    return who->next;
+}
+
+/* Among equally rare pieces the next one goes first: in random order each piece
+ * costs a seek on both disks, and misses every cache. */
+static uint32_t find_rare(struct picker *p, struct picker_peer *who,
                           const struct bitfield *have, uint32_t lowest)
 {
     uint32_t piece = rarity_find(p->rarity, have, lowest);
-    uint32_t next = who->neighbour - 1;
+    uint32_t next;
 
-    return piece != NO_PIECE && next < p->pieces &&
-                   rarity_is_candidate(p->rarity, next) &&
-                   bitfield_test(have, next) &&
-                   rarity_count(p->rarity, next) ==
-                       rarity_count(p->rarity, piece)
-               ? next
-               : piece;
+    if (piece == NO_PIECE) {
+        return NO_PIECE;
+    }
+    next = continue_run(p, who, have);
+    if (next != NO_PIECE &&
+        rarity_count(p->rarity, next) == rarity_count(p->rarity, piece)) {
+        piece = next;
+        who->run++;
+    } else {
+        who->run = 1;
+    }
+    who->next = piece + 1;
+    return piece;
 }
 
 static uint32_t find_beside_suggested(struct picker *p, uint32_t peer,
@@ -547,12 +594,7 @@ static struct load *choose(struct picker *p, uint32_t peer,
         (l != NULL && p->is_sequential && l->piece < piece)) {
         return l;
     }
-    l = load_start(p, piece);
-    p->peers[peer].neighbour =
-        l->size <= SMALL_FILE && l->size < p->piece_length
-            ? piece - piece % NEIGHBOURS + (piece + 1) % NEIGHBOURS + 1
-            : 0;
-    return l;
+    return load_start(p, piece);
 }
 
 /* Where `peer` begins in a load: a helper leaves the front half to the one who

@@ -6,8 +6,9 @@
  *
  * Whole pieces are handed to one peer where possible (long runs on one
  * connection cost least): a peer goes on with its own piece, then with one
- * that lost its peer, then starts the rarest new one (random ties), then helps
- * others, who keep the front half of what is left. A piece whose leaf hashes
+ * that lost its peer, then starts the rarest new one, then helps others, who
+ * keep the front half of what is left. Equally rare pieces are taken in runs
+ * that begin at random. A piece whose leaf hashes
  * are known may be loaded from many peers at once; a piece without leaves
  * stays with the peer that started it, so that blame is always exact. A block
  * is asked for a second time only when the first peer was released as slow.
