@@ -14,6 +14,7 @@
 
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
+#include "engine/peers/peer/upload.h"
 #include "engine/peers/server/doorway.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
@@ -258,7 +259,7 @@ static void say_too_many_hash_requests(struct buf *b)
 static void say_too_many_requests(struct buf *b)
 {
     peermsg_put_simple(b, PEERMSG_HAVE_NONE);
-    for (uint32_t i = 0; i < 3000; i++) {
+    for (uint32_t i = 0; i < 2 * UPLOAD_BAD_PER_MINUTE; i++) {
         peermsg_put_block(b, PEERMSG_REQUEST, i, 5, 0);
     }
 }
@@ -680,6 +681,29 @@ static void peer_stalls(void **state)
     stage_close(&t);
 }
 
+static bool was_asked_for_every_file(void *actor)
+{
+    return heard(actor, PEERMSG_REQUEST) == LAB_FILES;
+}
+
+/* The first window has room for only four full blocks. */
+static void peer_is_asked_for_tiny_files_at_once(void **state)
+{
+    const struct lab_file files[LAB_FILES + 1] = {
+        {"a", 201}, {"b", 202}, {"c", 203}, {"d", 204},
+        {"e", 205}, {"f", 206}, {"g", 207}, {"h", 208}};
+    struct stage t = {.lab = lab_new()};
+
+    (void)state;
+    lab_item(t.lab, files, true, PIECE);
+    t.loader = lab_loader(t.lab, "lena", NULL);
+    actor_start(&t.actor, t.lab, "eve");
+    say_i_have_all(&t.actor.say);
+    actor_connect(t.loader, &t.actor);
+    assert_true(lab_run(t.lab, was_asked_for_every_file, &t.actor, 20000));
+    stage_close(&t);
+}
+
 static bool talks_until_complete(void *stage)
 {
     struct stage *t = stage;
@@ -895,6 +919,7 @@ int main(void)
         cmocka_unit_test(peer_hears_what_is_due),
         cmocka_unit_test(peer_asks_after_two_checks),
         cmocka_unit_test(peer_stalls),
+        cmocka_unit_test(peer_is_asked_for_tiny_files_at_once),
         cmocka_unit_test(peer_talks_and_brings_nothing),
         cmocka_unit_test(peer_tells_its_load),
         cmocka_unit_test(peer_was_held_up),

@@ -104,7 +104,7 @@ static void expect(struct fixture *f, uint32_t peer, uint64_t rate, size_t max,
 {
     struct picker_block out[BATCH];
     struct buf text;
-    size_t n = picker_pick(f->p, peer, f->have[peer], rate, out, max);
+    size_t n = picker_pick(f->p, peer, f->have[peer], rate, out, max, SIZE_MAX);
     size_t i;
 
     buf_init(&text, 4096);
@@ -238,7 +238,7 @@ static void picker_pick_ties_are_random(void **state)
         struct picker *p = picker_new(&setup);
 
         picker_add_peer(p, 0, all);
-        assert_int_equal(picker_pick(p, 0, all, 0, &b, 1), 1);
+        assert_int_equal(picker_pick(p, 0, all, 0, &b, 1, SIZE_MAX), 1);
         first |= UINT64_C(1) << b.piece;
         picker_free(p);
     }
@@ -261,9 +261,9 @@ static void picker_pick_whole_pieces(void **state)
     know_leaves(&f);
     add(&f, 0, "xxxxxx");
     add(&f, 1, "xxxxxx");
-    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, &a, 1), 1);
-    assert_int_equal(picker_pick(f.p, 1, f.have[1], 0, &b, 1), 1);
-    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, &c, 1), 1);
+    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, &a, 1, SIZE_MAX), 1);
+    assert_int_equal(picker_pick(f.p, 1, f.have[1], 0, &b, 1, SIZE_MAX), 1);
+    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, &c, 1, SIZE_MAX), 1);
     assert_int_not_equal(a.piece, b.piece);
     assert_int_equal(a.piece, c.piece);
     assert_int_equal(c.offset, PICKER_BLOCK);
@@ -297,7 +297,7 @@ static void picker_pick_short_tail(void **state)
     start(&f, "x.", false);
     f.last_size = PICKER_BLOCK + 1;
     add(&f, 0, "xx");
-    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, out, 4), 2);
+    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, out, 4, SIZE_MAX), 2);
     assert_int_equal(out[0].length, PICKER_BLOCK);
     assert_int_equal(out[1].offset, PICKER_BLOCK);
     assert_int_equal(out[1].length, 1);
@@ -343,7 +343,7 @@ static void picker_pick_frees_a_piece_that_is_no_longer_offered(void **state)
     expect(&f, 0, 0, 1, "0.0");
     assert_int_equal(receive(&f, 0, 0, 0, 0), 0);
     expect(&f, 1, 0, 4, "");
-    assert_int_equal(picker_pick(f.p, 0, offer, 0, out, 1), 0);
+    assert_int_equal(picker_pick(f.p, 0, offer, 0, out, 1, SIZE_MAX), 0);
     expect(&f, 1, 0, 4, "0.1 0.2 0.3");
     bitfield_free(offer);
     finish(&f);
@@ -494,7 +494,7 @@ static void picker_suggest_comes_first(void **state)
     }
     assert_false(picker_has_unheld(f.p));
     picker_reserve(f.p, 0, false);
-    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, out, 10), 10);
+    assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, out, 10, SIZE_MAX), 10);
     for (uint32_t i = 0; i < 1000; i++) {
         picker_suggest(f.p, 1, i % f.pieces);
     }
@@ -773,7 +773,7 @@ static void world_pick(struct world *w, uint32_t peer)
     size_t i;
 
     n = picker_pick(w->f.p, peer, w->f.have[peer], roll(w, 5) * 100, out,
-                    1 + roll(w, 10));
+                    1 + roll(w, 10), SIZE_MAX);
     for (i = 0; i < n; i++) {
         lose_others(w, out[i].piece, peer);
         check_request(w, peer, &out[i]);
@@ -993,10 +993,11 @@ static void picker_pick_two_million_pieces(void **state)
         picker_add_peer(p, i, all);
     }
     picker_add_peer(p, 200, few);
-    assert_int_equal(picker_pick(p, 200, few, 0, out, 1), 1);
+    assert_int_equal(picker_pick(p, 200, few, 0, out, 1, SIZE_MAX), 1);
     assert_int_equal(out[0].piece, 4711);
     for (i = 0; i < 100000; i++) {
-        assert_int_equal(picker_pick(p, i % 200, all, 0, out, BLOCKS), BLOCKS);
+        assert_int_equal(picker_pick(p, i % 200, all, 0, out, BLOCKS, SIZE_MAX),
+                         BLOCKS);
         picker_verified(p, out[0].piece);
         if (bitfield_set(few, (out[0].piece + 1) % MANY)) {
             picker_peer_has(p, 200, (out[0].piece + 1) % MANY);
@@ -1033,15 +1034,39 @@ static void picker_pick_neighbours_unless_commoner(void **state)
     bitfield_set_all(all);
     picker_add_peer(p, 0, all);
     picker_add_peer(p, 1, none);
-    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH), BATCH);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH, SIZE_MAX), BATCH);
     for (size_t i = 1; i < BATCH; i++) {
         jumps += out[i].piece != out[i - 1].piece + 1;
     }
     assert_in_range(jumps, 0, 1);
     common = out[BATCH - 1].piece + 1;
     picker_peer_has(p, 1, common);
-    assert_int_equal(picker_pick(p, 0, all, 0, out, 1), 1);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, 1, SIZE_MAX), 1);
     assert_int_not_equal(out[0].piece, common);
+    picker_check(p);
+    picker_free(p);
+    bitfield_free(all);
+    bitfield_free(none);
+}
+
+static void picker_pick_counts_short_blocks_by_their_bytes(void **state)
+{
+    enum { FILES = 4096 };
+    struct bitfield *none = bitfield_new(FILES), *all = bitfield_new(FILES);
+    struct picker *p =
+        picker_new(&(struct picker_setup){.piece_count = FILES,
+                                          .piece_length = LENGTH,
+                                          .piece_size = size_of_small,
+                                          .have = none});
+    struct picker_block out[BATCH];
+
+    (void)state;
+    bitfield_set_all(all);
+    picker_add_peer(p, 0, all);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH, 0), 0);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH, 20000), 20);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH, 20001), 21);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, 5, 20000), 5);
     picker_check(p);
     picker_free(p);
     bitfield_free(all);
@@ -1056,6 +1081,7 @@ int main(void)
         cmocka_unit_test(picker_peer_has_changes_order),
         cmocka_unit_test(picker_pick_ties_are_random),
         cmocka_unit_test(picker_pick_neighbours_unless_commoner),
+        cmocka_unit_test(picker_pick_counts_short_blocks_by_their_bytes),
         cmocka_unit_test(picker_pick_whole_pieces),
         cmocka_unit_test(picker_pick_sequential),
         cmocka_unit_test(picker_pick_short_tail),

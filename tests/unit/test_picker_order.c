@@ -61,7 +61,8 @@ static uint32_t pick(struct picker *p, uint32_t peer,
 {
     struct picker_block b;
 
-    return picker_pick(p, peer, have, 0, &b, 1) == 1 ? b.piece : BITFIELD_NONE;
+    return picker_pick(p, peer, have, 0, &b, 1, SIZE_MAX) == 1 ? b.piece
+                                                               : BITFIELD_NONE;
 }
 
 static void group_open(struct group *g, uint32_t size, uint64_t seed)

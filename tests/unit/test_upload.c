@@ -216,8 +216,10 @@ static void upload_serves_many_short_adjacent_blocks(void **state)
         assert_int_equal(
             upload_request(t.upload, 0, i * SHORT, SHORT, clock_now_ms()), 0);
     }
+    assert_int_equal(upload_waiting_bytes(t.upload), COUNT * SHORT);
     upload_pump(t.upload);
     assert_true(lab_run(l, has_sent_all, &t, 600000));
+    assert_int_equal(upload_waiting_bytes(t.upload), 0);
     assert_int_equal(upload_total(t.upload),
                      ASKED * PEERMSG_BLOCK + COUNT * SHORT);
     stop_taker(&t);

@@ -371,15 +371,15 @@ def main():
                 info_hash=bytes.fromhex(neighbour['hash'][:40]))
 
         garbage(door, item['pieces'], item['piece_length'])
-        blocks, rejections = flood(door, 1400)
-        check(blocks + rejections == 1400 and blocks >= 512,
-              '1400 requests at once get an answer each: %d blocks, %d '
+        blocks, rejections = flood(door, 3000)
+        check(blocks + rejections == 3000 and blocks >= 2048,
+              '3000 requests at once get an answer each: %d blocks, %d '
               'rejections' % (blocks, rejections))
 
         def floods():
             for _ in range(3):
-                print('2000 requests at once: %d blocks, %d rejections'
-                      % flood(door, 2000))
+                print('8000 requests at once: %d blocks, %d rejections'
+                      % flood(door, 8000))
         busy_download(lab.member('one', 'club', seeder), expected, 'floods', floods)
 
         loris = Loris(port)

@@ -34,6 +34,7 @@ void asked_add(struct asked *a, const struct picker_block *b)
     }
     a->items[a->end] = (struct asked_block){.block = *b};
     a->end++;
+    a->expected += b->length;
 }
 
 /* Blocks mostly come in the order they were asked for, so the search ends at
@@ -55,7 +56,7 @@ struct asked_block asked_take(struct asked *a, size_t i)
 {
     struct asked_block taken = a->items[i];
 
-    a->canceled -= taken.canceled;
+    a->expected -= taken.canceled ? 0 : taken.block.length;
     memmove(a->items + a->first + 1, a->items + a->first,
             (i - a->first) * sizeof *a->items);
     a->first++;

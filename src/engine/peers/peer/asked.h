@@ -20,7 +20,7 @@ struct asked_block {
 struct asked {
     struct asked_block *items;
     size_t first, end, room;
-    size_t canceled; /* how many of them are */
+    size_t expected; /* bytes of those that are not canceled */
 };
 
 void asked_close(struct asked *a);

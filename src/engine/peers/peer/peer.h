@@ -34,7 +34,7 @@ struct peermsg_sums_range;
 
 enum {
     PEER_ID = 20,
-    PEER_REQUESTS = 1024,   /* our requests under way at one peer, at most */
+    PEER_REQUESTS = 2048,   /* our requests under way at one peer, at most */
     PEER_HASHES_ASKED = 64, /* our hash requests under way at one peer */
     PEER_KEEPALIVE_MS = 60000,
     PEER_QUEUED = 8 * 1024 * 1024, /* bytes due to a peer that does not read;
@@ -148,13 +148,14 @@ void peer_set_choked(struct peer *p, bool choked);
 void peer_request(struct peer *p, const struct picker_block *blocks,
                   size_t count);
 void peer_cancel(struct peer *p, const struct picker_block *b);
-/* Cancel the newest `count` for which `may(arg, block)`; how many were. Each is
- * answered: by on_reject, or by the block when it was too late. */
+/* Cancel the newest for which `may(arg, block)`, until they have `bytes` in
+ * all; returns their bytes. Each is answered: by on_reject, or by the block
+ * when it was too late. */
 typedef bool (*peer_may_cb)(const void *arg, const struct picker_block *b);
-size_t peer_withdraw(struct peer *p, size_t count, peer_may_cb may,
+size_t peer_withdraw(struct peer *p, size_t bytes, peer_may_cb may,
                      const void *arg);
 size_t peer_requests(const struct peer *p); /* under way */
-size_t peer_expected(const struct peer *p); /* of these, not canceled */
+size_t peer_expected(const struct peer *p); /* their bytes, less the canceled */
 uint32_t peer_first_requested(const struct peer *p); /* piece; there is one */
 /* 0, or P2P_EFULL when too many are under way. */
 int peer_ask_hashes(struct peer *p, const struct peermsg_hash_request *r);

@@ -47,7 +47,7 @@ static void cancel(struct peer *p, struct asked_block *a)
 {
     if (!a->canceled) {
         a->canceled = true;
-        p->asked.canceled++;
+        p->asked.expected -= a->block.length;
         peermsg_put_block(&p->out, PEERMSG_CANCEL, a->block.piece,
                           a->block.offset, a->block.length);
     }
@@ -63,7 +63,7 @@ void peer_cancel(struct peer *p, const struct picker_block *b)
     }
 }
 
-size_t peer_withdraw(struct peer *p, size_t count, peer_may_cb may,
+size_t peer_withdraw(struct peer *p, size_t bytes, peer_may_cb may,
                      const void *arg)
 {
     size_t done = 0;
@@ -71,12 +71,12 @@ size_t peer_withdraw(struct peer *p, size_t count, peer_may_cb may,
     if (p->state.now != PEER_ACTIVE || !p->fast) {
         return 0; /* there would be no answer */
     }
-    for (size_t i = p->asked.end; i > p->asked.first && done < count; i--) {
+    for (size_t i = p->asked.end; i > p->asked.first && done < bytes; i--) {
         struct asked_block *a = &p->asked.items[i - 1];
 
         if (!a->canceled && may(arg, &a->block)) {
             cancel(p, a);
-            done++;
+            done += a->block.length;
         }
     }
     if (done > 0) {
@@ -87,7 +87,7 @@ size_t peer_withdraw(struct peer *p, size_t count, peer_may_cb may,
 
 size_t peer_expected(const struct peer *p)
 {
-    return asked_count(&p->asked) - p->asked.canceled;
+    return p->asked.expected;
 }
 
 uint32_t peer_first_requested(const struct peer *p)

@@ -87,6 +87,7 @@ struct upload {
     struct compression_history history;
     bool fast, choked;
     unsigned head, count;
+    size_t queued_bytes;
     struct upload_ask last; /* of those taken out of it; length 0: none yet */
     struct send *runs[UPLOAD_RUNS];
     unsigned run_blocks; /* most blocks of the next run */
@@ -184,6 +185,23 @@ static void reject(struct upload *u, const struct upload_ask *a)
 static struct upload_ask *queued(struct upload *u, unsigned i)
 {
     return &u->queue[(u->head + i) % UPLOAD_QUEUE];
+}
+
+static void enqueue(struct upload *u, const struct upload_ask *a)
+{
+    *queued(u, u->count) = *a;
+    u->count++;
+    u->queued_bytes += a->length;
+}
+
+static struct upload_ask dequeue(struct upload *u)
+{
+    const struct upload_ask a = *queued(u, 0);
+
+    u->count--;
+    u->queued_bytes -= a.length;
+    u->head = u->count > 0 ? (u->head + 1) % UPLOAD_QUEUE : 0;
+    return a;
 }
 
 static void start_hashes(struct upload *u);
@@ -403,8 +421,7 @@ static void refuse_run(struct upload *u, struct send *s)
     for (unsigned i = 0; i < s->count; i++) {
         if (s->is_bad && s->asks[i].piece != s->piece && !u->choked &&
             u->count < UPLOAD_QUEUE) {
-            *queued(u, u->count) = s->asks[i];
-            u->count++;
+            enqueue(u, &s->asks[i]);
         } else {
             reject(u, &s->asks[i]);
         }
@@ -493,16 +510,12 @@ static void gather(struct upload *u, struct send *s, unsigned most)
             return; /* a bad piece takes no other with it */
         }
         for (unsigned i = 0; i < more; i++) {
-            const struct upload_ask *a = queued(u, i);
-
-            u->last = *a;
-            s->asks[s->count] = *a;
+            u->last = dequeue(u);
+            s->asks[s->count] = u->last;
             s->count++;
-            s->bytes += a->length;
-            s->size += a->length + PEERMSG_PIECE_HEADER;
+            s->bytes += u->last.length;
+            s->size += u->last.length + PEERMSG_PIECE_HEADER;
         }
-        u->head = (u->head + more) % UPLOAD_QUEUE;
-        u->count -= more;
     }
 }
 
@@ -588,9 +601,9 @@ void upload_set_choked(struct upload *u, bool choked)
     flush(u);
     /* BEP 6: a choke rejects nothing by itself; each request gets an answer. */
     while (choked && u->count > 0) {
-        reject(u, queued(u, 0));
-        u->head = (u->head + 1) % UPLOAD_QUEUE;
-        u->count--;
+        const struct upload_ask a = dequeue(u);
+
+        reject(u, &a);
     }
 }
 
@@ -626,8 +639,7 @@ int upload_request(struct upload *u, uint32_t piece, uint32_t begin,
         reject(u, &a);
         return ratelimit_take(&u->bad_limit, 1, now_ms) ? 0 : P2P_EPROTO;
     }
-    *queued(u, u->count) = a;
-    u->count++;
+    enqueue(u, &a);
     return 0;
 }
 
@@ -644,6 +656,7 @@ void upload_cancel(struct upload *u, uint32_t piece, uint32_t begin,
             *queued(u, k) = *queued(u, k + 1);
         }
         u->count--;
+        u->queued_bytes -= a.length;
         reject(u, &a);
         return;
     }
@@ -880,6 +893,11 @@ uint32_t upload_piece(const struct upload *u)
 size_t upload_waiting(const struct upload *u)
 {
     return u->count;
+}
+
+size_t upload_waiting_bytes(const struct upload *u)
+{
+    return u->queued_bytes;
 }
 
 uint32_t upload_waiting_piece(const struct upload *u, size_t i)

@@ -29,7 +29,7 @@ struct runpool;
 struct upload;
 
 enum {
-    UPLOAD_QUEUE = 512,           /* requests that wait; more are rejected */
+    UPLOAD_QUEUE = 2048,          /* requests that wait; more are rejected */
     UPLOAD_RUNS = 2,              /* runs being read or sent at once */
     UPLOAD_SAMPLE_MS = 200,       /* for measuring the rate */
     UPLOAD_RUN_MS = 20,           /* a run is so short that it leaves by then:
@@ -44,7 +44,9 @@ enum {
     UPLOAD_HASH_REJECTS = 8,      /* impossible hash requests end it; old
                                      libtorrent repeats a rejected one for ever */
     UPLOAD_REJECT_MS = 3000,      /* so a rejection is slow to leave */
-    UPLOAD_BAD_PER_MINUTE = 1000, /* rejected block requests end it */
+    /* Rejected block requests end it. A choke can cross a full queue of them.
+     */
+    UPLOAD_BAD_PER_MINUTE = 2 * UPLOAD_QUEUE,
 };
 
 struct upload_ops {
@@ -123,7 +125,8 @@ bool upload_is_idle(const struct upload *u);
 bool upload_is_between(const struct upload *u);
 uint32_t
 upload_piece(const struct upload *u); /* begun last; UINT32_MAX: none */
-size_t upload_waiting(const struct upload *u);
+size_t upload_waiting(const struct upload *u); /* requests */
+size_t upload_waiting_bytes(const struct upload *u);
 uint32_t upload_waiting_piece(const struct upload *u, size_t i);
 uint64_t upload_total(const struct upload *u); /* bytes of payload */
 uint64_t upload_begun(const struct upload *u); /* with those being sent */

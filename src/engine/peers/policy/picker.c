@@ -16,6 +16,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/peers/policy/load.h"
 #include "engine/peers/policy/rarity.h"
@@ -666,20 +667,25 @@ static size_t take(struct picker *p, struct load *l, uint32_t peer,
 }
 
 size_t picker_pick(struct picker *p, uint32_t peer, const struct bitfield *have,
-                   uint64_t rate, struct picker_block *out, size_t max)
+                   uint64_t rate, struct picker_block *out, size_t max,
+                   size_t bytes)
 {
     bool any_open = true;
     size_t n = 0;
 
     assert(peer < PICKER_PEERS && p->peers[peer].is_used);
     p->peers[peer].rate = rate;
-    while (n < max) {
+    while (n < max && bytes > 0) {
         struct load *l = choose(p, peer, have, &any_open);
+        size_t end = MIN(max, n + 1 + (bytes - 1) / PICKER_BLOCK);
 
         if (l == NULL) {
             break;
         }
-        n += take(p, l, peer, NO_BLOCK, out + n, max - n);
+        end = n + take(p, l, peer, NO_BLOCK, out + n, end - n);
+        for (; n < end; n++) {
+            bytes -= MIN(bytes, out[n].length);
+        }
     }
     return n;
 }

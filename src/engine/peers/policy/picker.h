@@ -83,13 +83,14 @@ bool picker_is_held(const struct picker *p, uint32_t piece);
 /* Every missing piece has been begun. */
 bool picker_is_endgame(const struct picker *p);
 
-/* Choose up to `max` blocks for a peer that holds the pieces in `have`, and
- * note them as asked of it. `rate` is the peer's measured speed in bytes per
- * second (0 unknown): others help first with what is in the slowest hands.
- * Returns how many were written to `out` (0: it holds nothing that is needed
- * and not asked for). */
+/* Choose up to `max` blocks for a peer that holds the pieces in `have`, until
+ * they have `bytes` in all, and note them as asked of it. `rate` is the peer's
+ * measured speed in bytes per second (0 unknown): others help first with what
+ * is in the slowest hands. Returns how many were written to `out` (0: it holds
+ * nothing that is needed and not asked for). */
 size_t picker_pick(struct picker *p, uint32_t peer, const struct bitfield *have,
-                   uint64_t rate, struct picker_block *out, size_t max);
+                   uint64_t rate, struct picker_block *out, size_t max,
+                   size_t bytes);
 
 /* The same of blocks `from` to `end` (above `from`) of a piece that it holds.
  */

@@ -122,13 +122,19 @@ void fetch_hashes(struct swarm *s, struct member *m,
 
 /* ---- Asking ------------------------------------------------------------ */
 
-/* Requests to have under way at the peer. */
-static uint32_t wanted_requests(const struct member *m)
+/* The most requests to have under way at the peer, however short they are. */
+static uint32_t most_requests(const struct member *m)
 {
-    const struct peermsg_extensions *ext = peer_extensions(m->peer);
-    uint32_t most = ext->reqq < PEER_REQUESTS ? ext->reqq : PEER_REQUESTS;
-    uint32_t want =
-        (m->is_snubbed ? PACE_LEAST : pace_want(&m->pace)) / PICKER_BLOCK;
+    const uint32_t most =
+        m->is_snubbed ? PACE_LEAST / PICKER_BLOCK : PEER_REQUESTS;
+
+    return MIN(most, peer_extensions(m->peer)->reqq);
+}
+
+/* The bytes to have under way at the peer, in full blocks. */
+static uint32_t wanted_blocks(const struct member *m)
+{
+    uint32_t want = pace_want(&m->pace) / PICKER_BLOCK;
 
     if (!m->is_far && m->swarm->member_count > 1) {
         const struct swarm *s = m->swarm;
@@ -150,7 +156,7 @@ static uint32_t wanted_requests(const struct member *m)
         want = MIN(want, pace_beside(&m->pace, c->requested, c->giving.peak) /
                              PICKER_BLOCK);
     }
-    return throttle_window(m, want < most ? want : most);
+    return throttle_window(m, MIN(want, most_requests(m)));
 }
 
 /* Asking the kernel for each block would cost more than telling it to read. */
@@ -239,6 +245,12 @@ static bool may_take(const void *arg, const struct picker_block *b)
            picker_are_leaves_known(t->picker, b->piece);
 }
 
+static double canceled_blocks(const struct member *m)
+{
+    return (double)(pace_under_way(&m->pace) - peer_expected(m->peer)) /
+           PICKER_BLOCK;
+}
+
 /* Nothing is left to ask `m` for. Ask those who need longer not to send as much
  * as `m` brings sooner; when they agree, `m` is asked: nothing is sent twice.
  */
@@ -258,14 +270,14 @@ static void take_over(struct swarm *s, struct member *m,
             continue;
         }
         theirs = pace_due_ms(&o->pace, 0, now) - o->pace.rtt_ms -
-                 (double)(peer_requests(o->peer) - peer_expected(o->peer)) *
-                     pace_block_ms(&o->pace);
+                 canceled_blocks(o) * pace_block_ms(&o->pace);
         each = pace_block_ms(&m->pace) + pace_block_ms(&o->pace);
         if (theirs >= 2 * own + PACE_SAMPLE_MS) {
-            own += pace_block_ms(&m->pace) *
-                   (double)peer_withdraw(o->peer,
-                                         (size_t)((theirs - own) / each) + 1,
-                                         may_take, &t);
+            const size_t blocks = (size_t)((theirs - own) / each) + 1;
+            const size_t bytes =
+                peer_withdraw(o->peer, blocks * PICKER_BLOCK, may_take, &t);
+
+            own += pace_block_ms(&m->pace) * (double)bytes / PICKER_BLOCK;
         }
     }
 }
@@ -274,7 +286,7 @@ void fetch_fill(struct swarm *s, struct member *m)
 {
     struct picker_block blocks[PEER_REQUESTS];
     const struct bitfield *offer;
-    size_t under_way, want, step, count, first;
+    size_t under_way, want, step, count, first, most;
     uint64_t bytes = 0;
 
     if (!is_loading(s) || s->is_queued || m->throttle.is_paused[SPEED_DOWN] ||
@@ -291,11 +303,12 @@ void fetch_fill(struct swarm *s, struct member *m)
     if (s->reuse != NULL) {
         reuse_ask_leaves(s, m);
     }
-    under_way = peer_requests(m->peer);
-    want = wanted_requests(m);
+    under_way = howmany(pace_under_way(&m->pace), PICKER_BLOCK);
+    want = wanted_blocks(m);
+    most = most_requests(m) - MIN(most_requests(m), peer_requests(m->peer));
     /* In whole runs, so that the other side can read whole runs. */
     step = want / 4 < ASK_AT_ONCE ? want / 4 : ASK_AT_ONCE;
-    if (under_way + (step > 0 ? step : 1) > want) {
+    if (under_way + MAX(step, 1) > want || most < MAX(step, 1)) {
         return;
     }
     offer = requestable_pieces(s, m);
@@ -305,10 +318,10 @@ void fetch_fill(struct swarm *s, struct member *m)
         return;
     }
     offer = s->reuse != NULL ? reuse_mask(s, m, offer) : offer;
-    first = stream_priority_pick(s, m, offer, blocks, count);
+    first = stream_priority_pick(s, m, offer, blocks, MIN(count, most));
     count = first + picker_pick(s->picker, m->slot, offer,
                                 (uint64_t)pace_rate(&m->pace), blocks + first,
-                                count - first);
+                                most - first, (count - first) * PICKER_BLOCK);
     if (count == 0) {
         if (!picker_is_first_holder(s->picker, m->slot)) {
             take_over(s, m, offer);
@@ -872,7 +885,7 @@ static bool is_any(const void *arg, const struct picker_block *b)
 static void trim(struct member *m)
 {
     size_t expected = peer_expected(m->peer);
-    size_t want = wanted_requests(m);
+    size_t want = (size_t)wanted_blocks(m) * PICKER_BLOCK;
 
     if (expected > 2 * want) {
         (void)peer_withdraw(m->peer, expected - want, is_any, NULL);
@@ -883,7 +896,7 @@ static void release_slow(struct swarm *s, struct member *m)
 {
     m->is_slow = true;
     s->others_changed++;
-    (void)peer_withdraw(m->peer, PEER_REQUESTS, is_any, NULL);
+    (void)peer_withdraw(m->peer, SIZE_MAX, is_any, NULL);
     picker_release_slow(s->picker, m->slot);
 }
 

@@ -216,14 +216,13 @@ void loadmeter_count(struct member *m)
     }
     on_wire = MIN(in_flight, MAX(backlog, upload_pending_on_wire(u)));
     observe_link(m, backlog);
-    set_counts(&m->meter,
-               (struct bandwidth_counts){
-                   .queue = upload_waiting(u) * PICKER_BLOCK + in_flight,
-                   .in_flight = in_flight,
-                   .acked = begun - in_flight,
-                   .prompt = m->meter.counts.prompt +
-                             MAX(begun - in_flight, m->meter.begun) -
-                             m->meter.begun});
+    set_counts(&m->meter, (struct bandwidth_counts){
+                              .queue = upload_waiting_bytes(u) + in_flight,
+                              .in_flight = in_flight,
+                              .acked = begun - in_flight,
+                              .prompt = m->meter.counts.prompt +
+                                        MAX(begun - in_flight, m->meter.begun) -
+                                        m->meter.begun});
     m->meter.begun = begun;
     if (m->meter.is_remote && m->meter.flow.sent > 0) {
         uint32_t delay = loadmeter_delay_us(m);

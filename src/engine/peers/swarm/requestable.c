@@ -190,7 +190,7 @@ static void renew_offer(struct swarm *s, struct member *m)
     m->offer_at = s->others_changed;
     make_offer(s, m);
     if (m->origin_use < before && m->origin_use != ORIGIN_NOTHING) {
-        (void)peer_withdraw(m->peer, PEER_REQUESTS, is_not_offered, m->offer);
+        (void)peer_withdraw(m->peer, SIZE_MAX, is_not_offered, m->offer);
     }
 }
 

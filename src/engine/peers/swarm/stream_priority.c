@@ -53,8 +53,7 @@ static void withdraw_others(struct swarm *s)
 {
     for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->in_picker) {
-            (void)peer_withdraw(s->members[i]->peer, PEER_REQUESTS, can_wait,
-                                s);
+            (void)peer_withdraw(s->members[i]->peer, SIZE_MAX, can_wait, s);
         }
     }
 }

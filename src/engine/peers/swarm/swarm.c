@@ -40,7 +40,6 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-_Static_assert((int)SWARM_REQUESTS_SERVED == (int)UPLOAD_QUEUE, "one limit");
 _Static_assert((int)SWARM_PEERS_MAX == (int)MEMBERS_MAX, "one limit");
 _Static_assert(MEMBERS_MAX <= PICKER_PEERS, "one numbering of slots");
 

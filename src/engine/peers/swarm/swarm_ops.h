@@ -14,8 +14,6 @@ enum {
      * carry than more handshakes. More when they have nothing for us. */
     SWARM_PEERS_ENOUGH = 20,
     SWARM_PEERS_WANTED = 50,
-    SWARM_REQUESTS_SERVED =
-        512,                   /* outstanding requests served per peer (reqq) */
     SWARM_REFUSED_MS = 600000, /* a user the owner dropped stays away */
 };
 
