@@ -22,6 +22,7 @@
 #include "lib/tcppair.h"
 #include "net/conn.h"
 #include "util/clock.h"
+#include "wire/manifest.h"
 #include "wire/peermsg.h"
 
 enum {
@@ -259,6 +260,58 @@ static void upload_request_must_lie_within_a_piece(void **state)
     lab_free(l);
 }
 
+struct answer_gate {
+    bool is_open;
+    unsigned answers;
+};
+
+static unsigned allow_all(void *arg, unsigned blocks)
+{
+    (void)arg;
+    return blocks;
+}
+
+static bool may_answer(void *gate)
+{
+    return ((struct answer_gate *)gate)->is_open;
+}
+
+static void on_answer(void *gate, size_t bytes, int64_t work_us)
+{
+    assert_true(bytes > PIECE / PEERMSG_BLOCK * MANIFEST_HASH && work_us >= 0);
+    ((struct answer_gate *)gate)->answers++;
+}
+
+/* The upload's own time stands still, so no rate could let the answers go. */
+static void upload_hash_request_waits_only_for_the_gate(void **state)
+{
+    enum { ROUNDS = 100 };
+    static const struct upload_gate calls = {allow_all, on_sent, may_answer,
+                                             on_answer};
+    struct lab *l = lab_new();
+    struct answer_gate gate = {0};
+    struct peermsg_hash_request r;
+    struct taker t = {0};
+
+    (void)state;
+    start(l, &t);
+    upload_set_gate(t.upload, &calls, &gate);
+    hashes_request(l->manifest, 1, 0, &r);
+    for (unsigned round = 0; round < ROUNDS; round++) {
+        gate.is_open = false;
+        for (unsigned i = 0; i < UPLOAD_HASH_QUEUE; i++) {
+            assert_int_equal(upload_hash_request(t.upload, &r, 0), 0);
+        }
+        assert_int_equal(gate.answers, round * UPLOAD_HASH_QUEUE);
+        gate.is_open = true;
+        upload_pump(t.upload);
+        assert_true(lab_run(l, has_sent_all, &t, 600000));
+    }
+    assert_int_equal(gate.answers, ROUNDS * UPLOAD_HASH_QUEUE);
+    stop_taker(&t);
+    lab_free(l);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -266,6 +319,7 @@ int main(void)
         cmocka_unit_test(upload_fills_a_fast_line_at_once),
         cmocka_unit_test(upload_serves_many_short_adjacent_blocks),
         cmocka_unit_test(upload_request_must_lie_within_a_piece),
+        cmocka_unit_test(upload_hash_request_waits_only_for_the_gate),
     };
 
     return cmocka_run_group_tests_name("engine/upload", tests, NULL, NULL);

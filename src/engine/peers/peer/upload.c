@@ -20,6 +20,7 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -56,8 +57,8 @@ struct hash_ask {
         struct peermsg_hash_request request;
         struct peermsg_sums_range sums;
     };
-    uint8_t sums_id; /* 0: it asks for hashes */
-    uint32_t cost;
+    uint8_t sums_id;   /* 0: it asks for hashes */
+    uint32_t cost;     /* of hashes; see hashes_can_answer() */
     int64_t reject_ms; /* 0: can be answered */
 };
 
@@ -66,6 +67,7 @@ struct hash_job {
     struct hashes *hashes; /* referenced */
     struct hash_ask ask;
     struct buf answer;
+    int64_t work_us;
     int code;
     struct err err;
 };
@@ -96,7 +98,7 @@ struct upload {
     int64_t moved_ms; /* when the last run ended, or began */
     unsigned waiting_count;
     struct hash_job *hash_job; /* one at a time keeps answers in order */
-    struct ratelimit hash_limit, bad_limit;
+    struct ratelimit bad_limit;
     unsigned hash_rejects;
     struct bitfield *refused; /* pieces that were taken back; or NULL */
     int64_t now_ms;
@@ -131,8 +133,6 @@ struct upload *upload_new(const struct upload_setup *setup)
     conn_set_unsent(u->conn, UPLOAD_UNSENT);
     u->now_ms = setup->now_ms;
     u->since_ms = loop_now_ms(u->loop);
-    ratelimit_init(&u->hash_limit, UPLOAD_HASH_RATE, UPLOAD_HASH_BURST,
-                   setup->now_ms);
     ratelimit_init(&u->bad_limit, UPLOAD_BAD_PER_MINUTE / 60.0,
                    UPLOAD_BAD_PER_MINUTE, setup->now_ms);
     buf_init(&u->out, 64 * 1024);
@@ -383,7 +383,6 @@ static void run_released(void *arg)
     struct send *s = arg;
     struct upload *u = s->upload;
     size_t bytes = s->bytes;
-    unsigned blocks = s->count;
 
     if (u == NULL) {
         run_drop(s); /* the pool may be gone too */
@@ -394,11 +393,6 @@ static void run_released(void *arg)
     fit_runs(u, bytes - s->saved);
     note_given(u, s);
     send_free(s);
-    /* What is served earns the leaves of what will be asked next; what is
-     * only asked for and canceled does not. */
-    if (u->hash_limit.tokens < UPLOAD_HASH_BURST) {
-        u->hash_limit.tokens += UPLOAD_HASH_EARNED * blocks;
-    }
     u->total += bytes;
     u->ops->on_sent(u->arg, bytes);
     upload_pump(u);
@@ -671,21 +665,27 @@ static void hash_job_free(struct hash_job *j)
     free(j);
 }
 
+static int put_sums(struct hash_job *j)
+{
+    struct peermsg_sums s = {.kind = PEERMSG_SUMS_ANSWER, .range = j->ask.sums};
+
+    return sums_compute(j->hashes, &s.range, s.sums)
+               ? peermsg_put_sums(&j->answer, j->ask.sums_id, &s)
+               : P2P_EVERIFY;
+}
+
 static void hash_work(void *arg)
 {
     struct hash_job *j = arg;
+    const int64_t begun_us = clock_now_us();
 
-    j->code = hashes_answer(j->hashes, &j->ask.request, &j->answer, &j->err);
-}
-
-static void sums_work(void *arg)
-{
-    struct hash_job *j = arg;
-    struct peermsg_sums s = {.kind = PEERMSG_SUMS_ANSWER, .range = j->ask.sums};
-
-    j->code = sums_compute(j->hashes, &s.range, s.sums)
-                  ? peermsg_put_sums(&j->answer, j->ask.sums_id, &s)
-                  : P2P_EVERIFY;
+    if (j->ask.sums_id != 0) {
+        j->code = put_sums(j);
+    } else {
+        j->code =
+            hashes_answer(j->hashes, &j->ask.request, &j->answer, &j->err);
+    }
+    j->work_us = clock_now_us() - begun_us;
 }
 
 static void reject_hashes(struct upload *u, const struct hash_ask *a)
@@ -706,6 +706,13 @@ static void hash_drop(void *arg)
     hash_job_free(arg);
 }
 
+static void note_answer(struct upload *u, size_t bytes, int64_t work_us)
+{
+    if (u->gate != NULL) {
+        u->gate->on_answer(u->gate_arg, bytes, work_us);
+    }
+}
+
 static void hash_done(void *arg)
 {
     struct hash_job *j = arg;
@@ -716,6 +723,7 @@ static void hash_done(void *arg)
         return;
     }
     u->hash_job = NULL;
+    note_answer(u, buf_length(&j->answer), j->work_us);
     if (j->code == 0) {
         conn_write(u->conn, buf_head(&j->answer), buf_length(&j->answer));
     } else {
@@ -740,7 +748,6 @@ static void send_hash_job(struct upload *u, const struct hash_ask *a)
     j->hashes = hashes_ref(u->hashes);
     j->ask = *a;
     if (a->sums_id != 0) { /* it reads megabytes, so blocks go first */
-        job.work = sums_work;
         job.class = DISK_NORMAL;
     }
     buf_init(&j->answer, 64 * 1024);
@@ -751,10 +758,13 @@ static void send_hash_job(struct upload *u, const struct hash_ask *a)
 /* Answer one request: at once where that takes no worker. */
 static void answer(struct upload *u, const struct hash_ask *a)
 {
+    const int64_t begun_us = clock_now_us();
+
     if (a->reject_ms != 0) {
         reject_hashes(u, a);
     } else if (a->sums_id == 0 && a->cost <= HASHES_NOW_COST &&
                hashes_answer_now(u->hashes, &a->request, &u->out) == 0) {
+        note_answer(u, buf_length(&u->out), clock_now_us() - begun_us);
         flush(u);
     } else {
         send_hash_job(u, a);
@@ -767,16 +777,20 @@ static size_t answer_size(const struct hash_ask *a)
                            : (size_t)a->request.length * MANIFEST_HASH;
 }
 
-/* Answer, in order, what the limit and the delay of rejections allow. */
+static bool may_answer(struct upload *u)
+{
+    return u->gate == NULL ||
+           (u->gate->may_answer(u->gate_arg) && allowed(u, 1) > 0);
+}
+
+/* Answer, in order, what the gate and the delay of rejections allow. */
 static void start_hashes(struct upload *u)
 {
     while (u->waiting_count > 0 && u->hash_job == NULL) {
         struct hash_ask a = u->waiting[0];
 
         if (a.reject_ms > u->now_ms || conn_queued(u->conn) >= UPLOAD_BACKLOG ||
-            (a.reject_ms == 0 &&
-             (allowed(u, 1) == 0 ||
-              !ratelimit_take(&u->hash_limit, a.cost, u->now_ms)))) {
+            (a.reject_ms == 0 && !may_answer(u))) {
             return;
         }
         if (a.reject_ms == 0 && u->gate != NULL) {
@@ -802,7 +816,6 @@ static int queue_hashes(struct upload *u, struct hash_ask a, bool can_answer,
         }
         a.reject_ms = now_ms + UPLOAD_REJECT_MS;
     }
-    a.cost = a.cost < UPLOAD_HASH_BURST ? a.cost : UPLOAD_HASH_BURST;
     u->waiting[u->waiting_count++] = a;
     start_hashes(u);
     return 0;
@@ -820,7 +833,7 @@ int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
 int upload_sums_request(struct upload *u, uint8_t id,
                         const struct peermsg_sums_range *r, int64_t now_ms)
 {
-    const struct hash_ask a = {.sums = *r, .sums_id = id, .cost = r->count};
+    const struct hash_ask a = {.sums = *r, .sums_id = id};
 
     return queue_hashes(u, a, sums_can_answer(u->content, r), now_ms);
 }

@@ -37,9 +37,6 @@ enum {
     UPLOAD_LAG_MS = 2000,         /* for one block: the taker lags */
     UPLOAD_UNSENT = 16384,        /* bytes in the kernel for a slow line */
     UPLOAD_HASH_QUEUE = 128,      /* hash requests that wait; more end it */
-    UPLOAD_HASH_BURST = 32768,    /* hashes given ahead of blocks: 512 MiB */
-    UPLOAD_HASH_RATE = 2048,      /* hashes given per second besides */
-    UPLOAD_HASH_EARNED = 2,       /* and for each block served */
     UPLOAD_BACKLOG = 1024 * 1024, /* bytes unsent above which hashes wait */
     UPLOAD_HASH_REJECTS = 8,      /* impossible hash requests end it; old
                                      libtorrent repeats a rejected one for ever */
@@ -78,6 +75,10 @@ void upload_free(struct upload *u); /* stops; NULL is allowed */
 struct upload_gate {
     unsigned (*allow)(void *arg, unsigned blocks); /* how many of them */
     void (*spend)(void *arg, size_t bytes);
+    /* For hashes and sums, besides: whether an answer may be begun now, and
+     * what it has cost. */
+    bool (*may_answer)(void *arg);
+    void (*on_answer)(void *arg, size_t bytes, int64_t work_us);
 };
 void upload_set_gate(struct upload *u, const struct upload_gate *gate,
                      void *arg);
@@ -106,8 +107,8 @@ void upload_cancel(struct upload *u, uint32_t piece, uint32_t begin,
 int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
                         int64_t now_ms);
 
-/* A request for rolling sums waits with those for hashes, and each sum costs as
- * much as a hash. `id` is the one that the peer gave to p2p_sums. */
+/* A request for rolling sums waits with those for hashes. `id` is the one that
+ * the peer gave to p2p_sums. */
 int upload_sums_request(struct upload *u, uint8_t id,
                         const struct peermsg_sums_range *r, int64_t now_ms);
 

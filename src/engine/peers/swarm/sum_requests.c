@@ -17,7 +17,7 @@
 enum {
     REQUESTS_MOST = 64,
     MEMBER_REQUESTS = 24, /* under way at one peer */
-    MEMBER_SUMS = 2048,   /* in those: what its budget gives in a second */
+    MEMBER_SUMS = 2048,   /* in those */
     /* In a request of several pieces; a hard disk needs 3 seconds for them. */
     REQUEST_SUMS = 256,
     /* Connections of one user that left requests open. Reconnecting must not

@@ -19,6 +19,7 @@
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/peer/peer.h"
+#include "engine/peers/policy/hash_share.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/pace.h"
 #include "engine/peers/policy/speedometer.h"
@@ -97,6 +98,7 @@ struct party {
     bool banned;
     struct ratelimit names;           /* addresses it may still name */
     uint64_t spent[SPEED_DIRECTIONS]; /* of speed limits, lately */
+    struct hash_share hash_share;
 };
 
 /* What a connection knows of the other side's history of the group. */

@@ -235,6 +235,50 @@ static void on_send(void *arg, size_t bytes)
     spend(m, SPEED_UP, bytes);
 }
 
+/* Whether answers to `m` would take time from other computers' blocks, or from
+ * a download of ours. Fills `line`. */
+static bool competes_with_blocks(const struct member *m,
+                                 struct upload_bandwidth *line)
+{
+    const uint64_t queue = loadmeter_read(line, loop_now_ms(m->swarm->loop));
+
+    return queue > m->meter.computer->queue || line->down > 0;
+}
+
+static bool may_answer(void *arg)
+{
+    struct member *m = arg;
+    struct swarm *s = m->swarm;
+    const int64_t now = loop_now_ms(s->loop);
+    const int64_t due = hash_share_due_ms(&s->parties[m->party].hash_share);
+    struct upload_bandwidth line;
+
+    if (due <= now || !competes_with_blocks(m, &line)) {
+        return true;
+    }
+    pump_at(s, MIN(due, now + SWARM_POLL_MS)); /* the blocks may end sooner */
+    return false;
+}
+
+static void on_answer(void *arg, size_t bytes, int64_t work_us)
+{
+    struct member *m = arg;
+    const struct valve *v = valve_of(m, SPEED_UP);
+    struct upload_bandwidth line;
+
+    if (competes_with_blocks(m, &line)) {
+        const struct hash_share_answer a = {
+            .work_us = work_us,
+            .bytes = bytes,
+            .rtt_us = peer_rtt_us(m->peer),
+            .upload_rate = line.best,
+            .limit = v != NULL ? valve_lowest(v, user_of(m)) : 0};
+
+        hash_share_charge(&m->swarm->parties[m->party].hash_share, &a,
+                          loop_now_ms(m->swarm->loop));
+    }
+}
+
 void throttle_poll(struct member *m, int64_t now_ms)
 {
     struct throttle *t = m->swarm->throttle.owner;
@@ -447,7 +491,8 @@ static enum urgency_link link_of(const struct member *m, const struct budget *b)
 
 void throttle_joined(struct swarm *s, struct member *m)
 {
-    static const struct upload_gate gate = {may_send, on_send};
+    static const struct upload_gate gate = {may_send, on_send, may_answer,
+                                            on_answer};
     struct upload *u = peer_upload(m->peer);
     const struct throttle_member old = m->throttle;
     const struct budget *b;

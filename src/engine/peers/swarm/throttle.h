@@ -8,7 +8,8 @@
  * Priorities need no limit among downloads from one person, since those share a
  * line: the highest leads, and the others ask in step with what it gets.
  *
- * Uploads to urgent peers go first, by the rules of policy/urgency.h.
+ * Uploads to urgent peers go first, by the rules of policy/urgency.h. Answers
+ * with hashes or sums give way to blocks, by those of policy/hash_share.h.
  */
 #ifndef P2P_ENGINE_THROTTLE_H
 #define P2P_ENGINE_THROTTLE_H
