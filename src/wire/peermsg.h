@@ -208,6 +208,7 @@ struct peermsg_load {
     bool is_lossy;     /* packet loss limits what it sends to the receiver */
     bool is_paused;    /* its user has paused uploads to the receiver */
     bool is_spreading; /* request only the pieces that it suggests */
+    bool is_throttled; /* its requests wait for its own download limit */
     bool is_urgent;    /* its user is waiting for what it requests */
 };
 int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l);

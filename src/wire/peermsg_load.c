@@ -47,6 +47,9 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
     if (l->is_spreading) {
         put(&text, "spreading", 1);
     }
+    if (l->is_throttled) {
+        put(&text, "throttled", 1);
+    }
     if (l->is_urgent) {
         put(&text, "urgent", 1);
     }
@@ -92,6 +95,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
     }
     (void)get(&dict, "own", &l.own);
     l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
+    l.is_throttled = get(&dict, "throttled", &flag) == 0 && flag > 0;
     l.is_urgent = get(&dict, "urgent", &flag) == 0 && flag > 0;
     l.is_paused = get(&dict, "paused", &flag) == 0 && flag > 0;
     l.is_lossy = get(&dict, "lossy", &flag) == 0 && flag > 0;

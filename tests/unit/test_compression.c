@@ -45,19 +45,21 @@ static void choose_follows_the_bottleneck(void **state)
         struct compression_facts facts;
         enum compression_level level;
     } rows[] = {
-        /* The network is the bottleneck. */
+        /* The network or a limit is the bottleneck. */
         {HOME, {.backlog = 40000}, COMPRESSION_STRONG},
         {HOME, {.is_paced = true}, COMPRESSION_STRONG},
         {HOME, {.is_relayed = true}, COMPRESSION_STRONG},
+        {HOME, {.is_limited = true}, COMPRESSION_STRONG},
         {HOME, {.backlog = 40000, .total_rate = 20 * MB}, COMPRESSION_FAST},
         {12 * MB, {.backlog = 500000}, COMPRESSION_FAST},
-        /* A limit or a disk is: nothing waits, or only for its round trip. */
+        /* A CPU or a disk is: nothing waits, or only for its round trip. */
         {HOME, {.backlog = 0}, COMPRESSION_OFF},
         {HOME, {.backlog = 40000, .least_rtt_ms = 60}, COMPRESSION_OFF},
         {30 * MB, {.backlog = 100000}, COMPRESSION_OFF},
         /* Compression could not keep up. */
         {110 * MB, {.backlog = 4 * MB}, COMPRESSION_OFF},
         {110 * MB, {.is_relayed = true}, COMPRESSION_OFF},
+        {110 * MB, {.is_limited = true}, COMPRESSION_OFF},
         {5 * MB, {.backlog = MB, .total_rate = 500 * MB}, COMPRESSION_OFF},
     };
 

@@ -805,7 +805,7 @@ static void peermsg_load_optional_keys(void **state)
     struct fixture *f = *state;
     static const char golden[] =
         "d4:linei8e3:owni7e5:queuei9e6:queuedi1e4:ratei1e5:slotsi0e"
-        "9:spreadingi1e6:urgenti1e3:usei0e8:yieldingi1ee";
+        "9:spreadingi1e9:throttledi1e6:urgenti1e3:usei0e8:yieldingi1ee";
     struct peermsg_load l;
     struct peermsg m;
 
@@ -813,6 +813,7 @@ static void peermsg_load_optional_keys(void **state)
         peermsg_read_load((const uint8_t *)golden, sizeof golden - 1, &l), 0);
     assert_true(l.own == 7 && l.is_queued && l.is_spreading && l.is_urgent);
     assert_true(l.line == 8 && l.has_use && l.use == 0 && l.is_yielding);
+    assert_true(l.is_throttled);
     assert_int_equal(peermsg_put_load(&f->b, 5, &l), 0);
     assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);
     assert_int_equal(m.size, sizeof golden - 1);

@@ -286,8 +286,8 @@ static void on_answer(void *gate, size_t bytes, int64_t work_us)
 static void upload_hash_request_waits_only_for_the_gate(void **state)
 {
     enum { ROUNDS = 100 };
-    static const struct upload_gate calls = {allow_all, on_sent, may_answer,
-                                             on_answer};
+    static const struct upload_gate calls = {allow_all, on_sent, on_sent,
+                                             may_answer, on_answer};
     struct lab *l = lab_new();
     struct answer_gate gate = {0};
     struct peermsg_hash_request r;

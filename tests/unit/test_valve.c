@@ -21,6 +21,7 @@ struct flow {
     const char *name, *user;
     struct valve valve;
     uint64_t bytes;
+    uint64_t saved; /* of each block, by compression */
 };
 
 static bool take_turn(struct flow *f, int64_t now)
@@ -30,6 +31,7 @@ static bool take_turn(struct flow *f, int64_t now)
     valve_collect(&f->valve, now);
     bytes = valve_allow(&f->valve, f->user, MIB, now) * BUDGET_BLOCK;
     valve_spend(&f->valve, f->user, bytes, now);
+    valve_credit(&f->valve, f->user, bytes / BUDGET_BLOCK * f->saved);
     f->bytes += bytes;
     return valve_due_ms(&f->valve) <= now;
 }
@@ -114,6 +116,30 @@ static void allow_no_burst_after_rest(void **state)
     assert_in_range(bytes[0] + bytes[1], MIB - MIB / 20, MIB + MIB / 20);
 }
 
+/* Text that shrinks to a quarter, beside random data. */
+static void credit_shares_a_limit_by_what_travels(void **state)
+{
+    struct budget *budget =
+        budget_new(&(struct budget_rule){.speed.rate = MIB}, 1, 0);
+    struct flow f[] = {{.name = a, .user = bob, .saved = 12 * KIB},
+                       {.name = b, .user = bob}};
+
+    (void)state;
+    for (int i = 0; i < 2; i++) {
+        valve_init(&f[i].valve, budget, SPEED_DOWN, "lab", f[i].name,
+                   UINT32_MAX, 1);
+    }
+    for (int64_t now = 0; now < 100000; now++) {
+        (void)take_turn(&f[0], now);
+        (void)take_turn(&f[1], now);
+    }
+    assert_in_range(f[0].bytes / 4, 49 * MIB, 51 * MIB);
+    assert_in_range(f[1].bytes, 49 * MIB, 51 * MIB);
+    valve_close(&f[0].valve);
+    valve_close(&f[1].valve);
+    budget_unref(budget);
+}
+
 static void close_gives_back(void **state)
 {
     struct budget *budget =
@@ -174,6 +200,7 @@ int main(void)
         cmocka_unit_test(allow_the_rest_to_others),
         cmocka_unit_test(allow_its_share_below_own_limit),
         cmocka_unit_test(allow_no_burst_after_rest),
+        cmocka_unit_test(credit_shares_a_limit_by_what_travels),
         cmocka_unit_test(close_gives_back),
         cmocka_unit_test(due_never_without_limit),
         cmocka_unit_test(book_from_two_threads),

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Blocks are compressed as p2p-protocol(7) says, and text crosses a slow link in fewer bytes."""
+"""Blocks are compressed as p2p-protocol(7) says, and text crosses a slow link or a speed limit
+in fewer bytes."""
 import ctypes
 import os
 import random
@@ -66,6 +67,19 @@ def messages(lab, alice, bob):
     peer.close()
 
 
+def limited(alice, bob):
+    """The link is idle, and the text takes several times the first credit."""
+    for direction, client, size in ('up', alice, 7 << 20), ('down', bob, 8 << 20):
+        path = share(alice, direction, table(size))
+        client.do('limit %s 500K' % direction)
+        before = loopback_bytes()
+        bob.do('download lab ' + direction)
+        sent = loopback_bytes() - before
+        check(sha256(bob.home + '/' + direction) == sha256(path), 'the copy is right')
+        check(sent < size / 2, 'text shrinks under limit %s: %d bytes' % (direction, sent))
+        client.do('limit %s none' % direction)
+
+
 def slow_link(alice, bob):
     """The text takes several times the first credit, and half of it follows noise."""
     text, noise = table(6 << 20), random.Random(2).randbytes(1 << 19)
@@ -89,6 +103,7 @@ def main():
         bob = lab.member('bob', 'lab', alice)
         messages(lab, alice, bob)
         if is_alone:
+            limited(alice, bob)
             slow_link(alice, bob)
         else:
             skip_part('a slow link needs a network namespace')

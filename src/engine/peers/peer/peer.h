@@ -71,7 +71,9 @@ struct peer_ops {
      * complete, or the connection ends. */
     uint8_t *(*on_place)(void *arg, struct peer *p,
                          const struct picker_block *b);
-    void (*on_block)(void *arg, struct peer *p, const struct picker_block *b);
+    /* Compression has saved `saved` of its bytes on the wire. */
+    void (*on_block)(void *arg, struct peer *p, const struct picker_block *b,
+                     size_t saved);
     /* It will not be sent: rejected, or canceled by us. */
     void (*on_reject)(void *arg, struct peer *p, const struct picker_block *b,
                       bool was_canceled);

@@ -6,6 +6,7 @@
 #include "engine/peers/peer/peer_internal.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/local/store/content.h"
 #include "net/loop.h"
@@ -64,7 +65,7 @@ static int take_reject(struct peer *p, const struct peermsg *m)
     return 0;
 }
 
-static int take_block(struct peer *p, const struct peermsg *m)
+static int take_block(struct peer *p, const struct peermsg *m, size_t saved)
 {
     size_t i = asked_find(&p->asked, m->index, m->begin, m->length);
     struct picker_block b = p->landing;
@@ -72,7 +73,7 @@ static int take_block(struct peer *p, const struct peermsg *m)
     if (i != p->asked.end) { /* it may have been rejected half way */
         (void)asked_take(&p->asked, i);
     }
-    p->ops->on_block(p->arg, p, &b);
+    p->ops->on_block(p->arg, p, &b, saved);
     return 0;
 }
 
@@ -88,7 +89,7 @@ static int take_compressed(struct peer *p, const struct peermsg *m)
     if (block == NULL || peermsg_zstd_expand(&piece, block) < 0) {
         return P2P_EPROTO;
     }
-    return take_block(p, &piece);
+    return take_block(p, &piece, piece.length - MIN(piece.length, m->size));
 }
 
 /* BEP 3: without the fast extension a choke drops all requests. */
@@ -269,7 +270,7 @@ static int take_message(struct peer *p, const struct peermsg *m)
         upload_cancel(p->upload, m->index, m->begin, m->length);
         return 0;
     case PEERMSG_PIECE:
-        return take_block(p, m);
+        return take_block(p, m, 0);
     case PEERMSG_REJECT:
         return take_reject(p, m);
     case PEERMSG_HASH_REQUEST:

@@ -458,6 +458,9 @@ static void send_run(struct upload *u, struct send *s)
         s->saved = level != COMPRESSION_OFF ? compress_blocks(u, s, level) : 0;
         u->compression->on_run(u->compression_arg, s->bytes, s->saved);
     }
+    if (s->saved > 0 && u->gate != NULL) {
+        u->gate->on_saved(u->gate_arg, s->saved);
+    }
     compression_note_sent(&u->history, s->bytes, s->bytes - s->saved);
     conn_write_take(u->conn, s->buffer, s->size - s->saved, run_released, s);
 }

@@ -75,6 +75,7 @@ void upload_free(struct upload *u); /* stops; NULL is allowed */
 struct upload_gate {
     unsigned (*allow)(void *arg, unsigned blocks); /* how many of them */
     void (*spend)(void *arg, size_t bytes);
+    void (*on_saved)(void *arg, size_t bytes); /* of those, by compression */
     /* For hashes and sums, besides: whether an answer may be begun now, and
      * what it has cost. */
     bool (*may_answer)(void *arg);

@@ -65,7 +65,7 @@ void compression_observe(struct compression_link *l,
     double rate;
     bool is_slow;
 
-    l->was_paced = l->was_paced || f->is_paced;
+    l->was_paced = l->was_paced || f->is_paced || f->is_limited;
     if (span_ms < SAMPLE_MS) {
         return;
     }

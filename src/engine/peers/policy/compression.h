@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT */
 /* compression: decides which blocks are worth compressing.
  *
- * Compression speeds up a transfer only while the network is its bottleneck,
- * and only if the data shrinks. The first is a fact about the link to a
- * computer, the second about an item.
+ * Compression speeds up a transfer only while the network or a speed limit is
+ * its bottleneck, and only if the data shrinks. The first is a fact about the
+ * link to a computer, the second about an item.
  *
  * A link has a credit of bytes. It is renewed ten times a second while blocks
- * wait for the network, and every block sent uses it up. So compression ends by
- * itself when a CPU, a disk or a speed limit becomes the bottleneck.
+ * wait for either, and every block sent uses it up. So compression ends by
+ * itself when a CPU or a disk becomes the bottleneck.
  *
  * Pure: rates are bytes per second, times milliseconds of a steady clock. Wire
  * bytes are counted after compression, file bytes before it.
@@ -53,6 +53,7 @@ struct compression_facts {
     double least_rtt_ms;
     double total_rate; /* of file bytes, to all computers */
     bool is_paced;     /* a pacer holds blocks back, since the uplink is full */
+    bool is_limited;   /* a speed limit does, at either end */
     bool is_relayed;
 };
 

@@ -96,6 +96,15 @@ void valve_spend(struct valve *v, const char *user, uint64_t bytes,
     }
 }
 
+void valve_credit(struct valve *v, const char *user, uint64_t bytes)
+{
+    for (size_t i = 0; i < v->count; i++) {
+        if (applies(&v->accounts[i], user)) {
+            v->accounts[i].credit += (int64_t)bytes;
+        }
+    }
+}
+
 bool valve_awaits_total(const struct valve *v, const char *user)
 {
     bool awaits = false;

@@ -48,6 +48,10 @@ size_t valve_allow(struct valve *v, const char *user, size_t blocks,
 void valve_spend(struct valve *v, const char *user, uint64_t bytes,
                  int64_t now_ms);
 
+/* Compression has saved `bytes` of what was paid. The item keeps them, so items
+ * share a limit by what travels. */
+void valve_credit(struct valve *v, const char *user, uint64_t bytes);
+
 /* Whether the limit for all items and people is the only one that lacks credit.
  */
 bool valve_awaits_total(const struct valve *v, const char *user);

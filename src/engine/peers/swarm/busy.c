@@ -65,6 +65,7 @@ static bool is_item_news(const struct peermsg_load *l,
     return l->is_spreading != b->told.is_spreading ||
            l->is_queued != b->told.is_queued ||
            l->is_urgent != b->told.is_urgent ||
+           l->is_throttled != b->told.is_throttled ||
            l->is_paused != b->told.is_paused ||
            l->is_lossy != b->told.is_lossy ||
            (now_ms - b->told_ms >= SWARM_TICK_MS &&
@@ -85,6 +86,12 @@ static bool is_urgent_at(const struct member *m)
            (m->throttle.is_following && m->pace.others_ms <= 0);
 }
 
+/* The peer sees an idle link then, and would not compress. */
+static bool is_throttled_at(const struct member *m)
+{
+    return peer_we_want(m->peer) && throttle_holds_download(m);
+}
+
 static struct peermsg_load measure(const struct member *m, int64_t now_ms)
 {
     const struct budget_rule *r = throttle_holds_taker(m);
@@ -97,6 +104,7 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
                                           m->load.is_spreading,
                              .is_paused = m->throttle.is_paused[SPEED_UP],
                              .is_spreading = m->swarm->is_spreading,
+                             .is_throttled = is_throttled_at(m),
                              .is_urgent = is_urgent_at(m)};
     uint64_t limit = throttle_upload_limit(m);
     int use = bandwidth_use(&line, limit);
@@ -108,7 +116,7 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
     if (r != NULL) {
         l.limit = r->speed.rate;
         l.held = throttle_held_percent(m);
-        l.rate = MIN(l.rate, l.limit);
+        l.rate = MIN(l.rate, upload_file_bytes(peer_upload(m->peer), l.limit));
         l.line = l.limit;
         use = 100;
     }
@@ -123,7 +131,8 @@ static bool is_of_use(const struct member *m)
     if (peer_extensions(m->peer)->ids[PEERMSG_EXT_LOAD] == 0) {
         return false;
     }
-    if (is_urgent_at(m) != m->busy.told.is_urgent) {
+    if (is_urgent_at(m) != m->busy.told.is_urgent ||
+        is_throttled_at(m) != m->busy.told.is_throttled) {
         return true;
     }
     if (bitfield_is_full(peer_have(m->peer))) {

@@ -174,7 +174,6 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
     int64_t now = loop_now_ms(s->loop);
 
     swarm_count(m, SPEED_DOWN, bytes);
-    throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
     requestable_came(m, bytes);
     if (!bitfield_is_full(peer_have(m->peer))) {

@@ -159,8 +159,7 @@ static enum compression_level choose_level(void *arg)
     return level;
 }
 
-/* Only the delay-based pacer counts wire bytes. Limits and load reports go on
- * counting file bytes. */
+/* The delay-based pacer counts wire bytes; load reports count file bytes. */
 static void on_run(void *arg, size_t bytes, size_t saved)
 {
     struct member *m = arg;
@@ -186,10 +185,13 @@ static void observe_link(struct member *m, uint64_t backlog)
 {
     const int64_t now_ms = loop_now_ms(m->swarm->loop);
     struct loadmeter_peer *p = m->meter.computer;
-    struct compression_facts f = {.least_rtt_ms = p->least_rtt_us / 1000.0,
-                                  .is_paced = now_ms - m->meter.flow.held_ms <=
-                                              UPLOAD_CONTROL_SAMPLE_MS,
-                                  .is_relayed = m->way.kind == WAY_RELAY};
+    const struct stopwatch *held = &m->throttle.held;
+    struct compression_facts f = {
+        .least_rtt_ms = p->least_rtt_us / 1000.0,
+        .is_limited = held->is_running || held->percent >= STOPWATCH_MOSTLY ||
+                      m->load.is_throttled,
+        .is_paced = now_ms - m->meter.flow.held_ms <= UPLOAD_CONTROL_SAMPLE_MS,
+        .is_relayed = m->way.kind == WAY_RELAY};
 
     pthread_mutex_lock(&meter.lock);
     p->backlog += backlog - m->meter.backlog;

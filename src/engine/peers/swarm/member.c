@@ -526,11 +526,13 @@ static uint8_t *on_place(void *arg, struct peer *p,
     return fetch_place(m->swarm, m, b);
 }
 
-static void on_block(void *arg, struct peer *p, const struct picker_block *b)
+static void on_block(void *arg, struct peer *p, const struct picker_block *b,
+                     size_t saved)
 {
     struct member *m = arg;
 
     (void)p;
+    throttle_came(m, b->length, saved);
     fetch_block(m->swarm, m, b);
 }
 

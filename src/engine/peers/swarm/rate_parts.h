@@ -38,7 +38,8 @@ struct throttle_member {
     enum urgency_link link;
     struct urgency_peer urgency;
     int64_t refused_ms; /* a shared limiter last refused it an urgent block */
-    uint64_t acked;     /* bytes, as last added to the link's ledger */
+    struct compression_history received;
+    uint64_t acked; /* bytes, as last added to the link's ledger */
 };
 
 /* The part of a load report that holds for all items. Both threads write it; a

@@ -34,9 +34,7 @@ bool requestable_is_able(const struct swarm *s, const struct member *m)
 
 static bool is_at_our_limit(const struct member *m)
 {
-    const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
-
-    return (a != NULL && a->wait.percent >= STOPWATCH_MOSTLY) ||
+    return throttle_holds_download(m) ||
            m->swarm->disk_wait.percent >= STOPWATCH_MOSTLY;
 }
 

@@ -160,6 +160,19 @@ static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
     }
 }
 
+static void give_back_saved(struct member *m, enum speed_direction d,
+                            uint64_t bytes)
+{
+    struct valve *v = valve_of(m, d);
+    uint64_t *by_user = &m->swarm->parties[m->party].spent[d];
+
+    m->throttle.spent[d] -= MIN(bytes, m->throttle.spent[d]);
+    *by_user -= MIN(bytes, *by_user);
+    if (v != NULL) {
+        valve_credit(v, user_of(m), bytes);
+    }
+}
+
 /* ---- Giving ------------------------------------------------------------ */
 
 static struct urgency_ledger *ledger_of(const struct member *m)
@@ -233,6 +246,11 @@ static void on_send(void *arg, size_t bytes)
     loadmeter_spend(m, bytes, loop_now_ms(m->swarm->loop));
     urgency_sent(ledger_of(m), &m->throttle.urgency, m->load.is_urgent, bytes);
     spend(m, SPEED_UP, bytes);
+}
+
+static void on_saved(void *arg, size_t bytes)
+{
+    give_back_saved(arg, SPEED_UP, bytes);
 }
 
 /* Whether answers to `m` would take time from other computers' blocks, or from
@@ -359,20 +377,27 @@ static void wake_followers(struct throttle *t, struct throttle_lead *l)
  * The highest priority gets nine tenths of one that is shared. */
 static bool fills_their_limit(const struct member *m)
 {
-    return m->load.limit > 0 &&
-           m->down.per_second > 0.93 * (double)m->load.limit;
+    const uint64_t most =
+        compression_file_bytes(&m->throttle.received, m->load.limit);
+
+    return most > 0 && m->down.per_second > 0.93 * (double)most;
+}
+
+bool throttle_holds_download(const struct member *m)
+{
+    const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
+
+    return a != NULL && a->wait.percent >= STOPWATCH_MOSTLY;
 }
 
 /* Else what it gets says nothing of what the others may have. */
 static bool waits_for_line(const struct member *m)
 {
-    const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
-
     return peer_requests(m->peer) > 0 && !fills_their_limit(m) &&
-           (a == NULL || a->wait.percent < STOPWATCH_MOSTLY);
+           !throttle_holds_download(m);
 }
 
-void throttle_came(struct member *m, uint64_t bytes)
+static void advance_lead(struct member *m, uint64_t bytes)
 {
     const struct swarm *s = m->swarm;
     struct throttle *t = s->throttle.owner;
@@ -460,6 +485,13 @@ void throttle_asked(struct member *m, uint64_t bytes)
     spend(m, SPEED_DOWN, bytes);
 }
 
+void throttle_came(struct member *m, uint64_t bytes, uint64_t saved)
+{
+    give_back_saved(m, SPEED_DOWN, saved);
+    compression_note_sent(&m->throttle.received, bytes, bytes - saved);
+    advance_lead(m, bytes);
+}
+
 void throttle_refused(struct member *m, uint64_t bytes)
 {
     struct valve *v = valve_of(m, SPEED_DOWN);
@@ -491,8 +523,8 @@ static enum urgency_link link_of(const struct member *m, const struct budget *b)
 
 void throttle_joined(struct swarm *s, struct member *m)
 {
-    static const struct upload_gate gate = {may_send, on_send, may_answer,
-                                            on_answer};
+    static const struct upload_gate gate = {may_send, on_send, on_saved,
+                                            may_answer, on_answer};
     struct upload *u = peer_upload(m->peer);
     const struct throttle_member old = m->throttle;
     const struct budget *b;

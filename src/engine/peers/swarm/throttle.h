@@ -2,8 +2,9 @@
 /* throttle: holds the swarms of one thread to the budget.
  *
  * What comes is limited where it is asked for, what goes where it is taken out
- * of the queue of requests: only blocks and hashes wait for a limit. A timer
- * runs only for a swarm that waits for a portion.
+ * of the queue of requests: only blocks and hashes wait for a limit, and they
+ * count with their size after compression. A timer runs only for a swarm that
+ * waits for a portion.
  *
  * Priorities need no limit among downloads from one person, since those share a
  * line: the highest leads, and the others ask in step with what it gets.
@@ -54,7 +55,12 @@ uint32_t throttle_window(const struct member *m, uint32_t blocks);
 size_t throttle_may_ask(struct member *m, size_t blocks);
 void throttle_asked(struct member *m, uint64_t bytes);
 void throttle_refused(struct member *m, uint64_t bytes);
-void throttle_came(struct member *m, uint64_t bytes);
+/* A block is paid for in full when it is requested, since it may not shrink.
+ * What compression has `saved` is given back here. */
+void throttle_came(struct member *m, uint64_t bytes, uint64_t saved);
+
+/* Whether a limit of ours is what slows the download from `m`. */
+bool throttle_holds_download(const struct member *m);
 
 /* After each loadmeter_count() of a poll. */
 void throttle_poll(struct member *m, int64_t now_ms);
