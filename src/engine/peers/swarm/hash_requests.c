@@ -10,6 +10,21 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
+
+/* A hash request for the leaves of a piece that is under way. */
+struct leaf_ask {
+    uint32_t piece, part;
+    struct member *member;
+    struct peermsg_hash_request request;
+    int64_t until_ms;
+};
+
+bool hash_requests_has_room(const struct swarm *s)
+{
+    return s->leaf_count <
+           hash_window_size(&s->leaf_window, s->m->piece_length);
+}
 
 /* Is an answer on its way that is worth waiting for? Another peer that begins
  * to bring blocks is asked too when the first one is slow. */
@@ -79,6 +94,8 @@ uint32_t hash_requests_take(struct swarm *s, struct member *m,
         return BITFIELD_NONE; /* too late */
     }
     a = s->leaf_asks[i];
+    hash_window_answered(&s->leaf_window, s->m->piece_length,
+                         loop_now_ms(s->loop) - (a.until_ms - LEAF_WAIT_MS));
     drop_leaf_ask(s, i);
     if (data == NULL) {
         m->refuses_hashes = true; /* libtorrent's leechers may */

@@ -15,6 +15,9 @@ struct swarm;
  * expected. Returns false if `m` can take no more requests. */
 bool hash_requests_send(struct swarm *s, struct member *m, uint32_t piece);
 
+/* Whether more leaf hashes may be requested ahead of their blocks. */
+bool hash_requests_has_room(const struct swarm *s);
+
 /* Handle the answer to `r`; `data` is NULL for a rejection. Returns the piece
  * whose leaves are now all known, or BITFIELD_NONE. Hashes that fail their
  * proof get the user banned, which ends `m`. */

@@ -18,11 +18,6 @@
 
 enum {
     REUSE_JOBS = 4,
-    /* Requests for leaves under way: few enough that a slow line answers
-     * within LEAF_WAIT_MS. */
-    ASKED_BYTES = 16 * 1024 * 1024, /* of their pieces */
-    ASKED_LEAST = 2,
-    ASKED_MOST = 32,
     SEARCHED_LEAST = 8 * MANIFEST_BLOCK, /* a smaller file has little to gain */
     DIFFERING_RUN = 4, /* pieces that begin a search at once */
     MISSING_LEAST = 3, /* blocks; one edit spoils two at most */
@@ -425,25 +420,19 @@ void reuse_release_twins(struct swarm *s)
     }
 }
 
-static bool may_ask(const struct swarm *s)
-{
-    return s->leaf_count < ASKED_LEAST ||
-           (s->leaf_count < ASKED_MOST &&
-            s->leaf_count * s->m->piece_length < ASKED_BYTES);
-}
-
 void reuse_ask_leaves(struct swarm *s, struct member *m)
 {
     struct reuse *r = s->reuse;
     const struct bitfield *have = peer_have(m->peer);
 
-    if (m->refuses_hashes || bitfield_count(r->differing) == 0 || !may_ask(s)) {
+    if (m->refuses_hashes || bitfield_count(r->differing) == 0 ||
+        !hash_requests_has_room(s)) {
         return;
     }
     bitfield_copy(r->scratch, have);
     bitfield_subtract(r->scratch, r->differing);
     for (uint32_t i = bitfield_next_missing(r->scratch, have, 0);
-         i != BITFIELD_NONE && may_ask(s);
+         i != BITFIELD_NONE && hash_requests_has_room(s);
          i = bitfield_next_missing(r->scratch, have, i + 1)) {
         (void)intake_start(s->intake, i);
         if (!hash_requests_send(s, m, i)) {

@@ -20,6 +20,7 @@
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/peer/peer.h"
 #include "engine/peers/policy/hash_share.h"
+#include "engine/peers/policy/hash_window.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/pace.h"
 #include "engine/peers/policy/speedometer.h"
@@ -159,14 +160,6 @@ struct member {
     uint32_t told_at;      /* value of live_changed it is up to date with */
 };
 
-/* A hash request for the leaves of a piece that is under way. */
-struct leaf_ask {
-    uint32_t piece, part;
-    struct member *member;
-    struct peermsg_hash_request request;
-    int64_t until_ms;
-};
-
 /* A piece that failed, and the party that gave it, or INTAKE_NOBODY. */
 struct bad_piece {
     uint32_t piece, party;
@@ -266,6 +259,7 @@ struct swarm {
     struct leaf_ask *leaf_asks;
     struct swarm_reader *readers;
     size_t leaf_count, leaf_room, reader_count;
+    struct hash_window leaf_window;
     int64_t passed_ms;       /* another taker was last sending to us */
     uint32_t others_changed; /* counts up */
     int64_t able_since_ms;   /* others can be asked since then; 0: nobody can */
