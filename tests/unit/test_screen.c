@@ -192,10 +192,13 @@ static void screen_asks_where_hidden_names_go(void **state)
     e->request = c->request;
     e->code = P2P_EINVAL;
     e->text = mem_strdup("say where to put it");
+    rows_init(&e->rows, ROWS_FIELDS);
+    *(struct row_field *)rows_add(&e->rows) = (struct row_field){
+        .key = mem_strdup("hidden"), .value = mem_strdup(".bashrc, .git")};
     command_free(c);
     stage_post(&s, e);
     assert_true(stage_shows(&s, "Into"));
-    assert_true(stage_shows(&s, "hidden files"));
+    assert_true(stage_shows(&s, "hidden files: .bashrc, .git."));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
     assert_non_null(c);

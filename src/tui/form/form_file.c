@@ -367,13 +367,15 @@ static void say_saved(struct ui *ui, const struct ui_request *r,
 static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const struct selection at = {.group = r->group, .name = r->name};
+    const char *hidden = rows_value(&e->rows, "hidden");
     struct wanted *w;
+    char *why;
 
     if (e->code == 0 && e->rows.kind == ROWS_FOLLOWS && e->rows.count == 1) {
         say_saved(ui, r, rows_at(&e->rows, 0));
         return;
     }
-    if (e->code != P2P_EINVAL || r->again->text != NULL) {
+    if (e->code != P2P_EINVAL || hidden == NULL || r->again->text != NULL) {
         ui->answered(ui, r, e);
         return;
     }
@@ -386,7 +388,9 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
     }
     w->commands[0]->only = mem_strdup(r->again->only);
     w->commands[0]->options = r->again->options;
-    ask_where(ui, w,
-              _("It holds hidden files, whose names begin with a dot. Programs "
-                "may read them as settings: is this the right folder?"));
+    why = mem_printf(_("It has hidden files: %s. Programs may read them as "
+                       "settings. Is this the right folder?"),
+                     hidden);
+    ask_where(ui, w, why);
+    free(why);
 }

@@ -32,6 +32,7 @@ def unasked(alice: Client, bob: Shell) -> None:
     share(alice, 'album', '2.jpg')
     bob.do('get', 'album')
     share(alice, 'album', '.git/config')
+    check('(.git)' in bob.expect(1, 'get', 'album').stderr, 'the refusal names what is hidden')
     check(refused(bob, 'album') and not os.path.exists(bob.home + '/album/.git'),
           'its dot files are no consent, also after an update and a restart')
     share(alice, 'beneath', '.thumbnails/.git/config')

@@ -149,9 +149,9 @@ bool pending_hidden_refuse(struct pending_item *o, const struct manifest *m,
         return false;
     }
     err_set(e, P2P_EINVAL,
-            _("%s has names that begin with a dot; say where to put "
+            _("%s has names that begin with a dot (%s); say where to put "
               "it: get GROUP FILE DIRECTORY/"),
-            o->name);
+            o->name, names);
     if (o->request == 0) {
         pending_attempt_refuse(o);
     } else {
