@@ -34,6 +34,7 @@
 #include "tui/screen/help.h"
 #include "tui/screen/menu.h"
 #include "tui/command/perform.h"
+#include "tui/command/usage.h"
 #include "tui/screen/screen.h"
 #include "tui/setting/options.h"
 #include "tui/setting/setting.h"
@@ -668,7 +669,7 @@ static void every_action_by_the_arrows(void **state)
     open_help_page("help.all");
     for (size_t i = 0; action_at(i) != action_find("transfer.limit_list");
          i++) {
-        if (action_at(i)->command != NULL) {
+        if (action_at(i)->command != NULL && usage_is_everyday(action_at(i))) {
             stage_key(&s, KEY_ARROW_DOWN);
         }
     }

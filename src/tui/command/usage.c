@@ -32,6 +32,37 @@ const struct usage_summary usage_common[] = {
     {NULL, NULL},
 };
 
+/* By their shortest names. */
+static const char *const everyday[] = {
+    "login",     "register",      "join",       "note",         "passwd",
+    "whoami",    "logout",        "autostart",  "quit",         "groups",
+    "mygroups",  "create_group",  "join_group", "invite",       "invites",
+    "uninvite",  "requests",      "accept",     "reject",       "members",
+    "set_role",  "remove_member", "leave",      "delete_group", "share",
+    "get",       "open",          "ls",         "list",         "serve",
+    "unserve",   "unshare",       "unpublish",  "changes",      "versions",
+    "revert",    "unwatch",       "follow",     "unfollow",     "follows",
+    "copies",    "wait",          "trash",      "restore",      "link",
+    "links",     "unlink",        "news",       "search",       "downloads",
+    "pause",     "resume",        "remove",     "undo",         "forget",
+    "limit",     "limit down",    "limit up",   "why",          "set",
+    "unset",     "theme",         "trackers",   "host start",   "host",
+    "host stop", "status",        "dismiss",    "help",         "version",
+};
+
+bool usage_is_everyday(const struct action *a)
+{
+    char name[ACTION_NAME];
+
+    action_short_name(a, name);
+    for (size_t i = 0; i < sizeof everyday / sizeof everyday[0]; i++) {
+        if (strcmp(everyday[i], name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The first row that fits counts. A NULL command fits all. */
 struct usage_row {
     const char *command, *name, *text;

@@ -4,6 +4,8 @@
 #ifndef P2P_TUI_USAGE_H
 #define P2P_TUI_USAGE_H
 
+#include <stdbool.h>
+
 struct action;
 
 struct usage_summary {
@@ -14,6 +16,9 @@ struct usage_summary {
 /* The short help of the shell and of the TUI, ended by a NULL `usage`. Both
  * have room for 17 rows at 80x24. */
 extern const struct usage_summary usage_common[];
+
+/* Whether `help all` lists the command `a` before the advanced ones. */
+bool usage_is_everyday(const struct action *a);
 
 /* The translated description of this option of the command `a`, or NULL if
  * there is none. */

@@ -109,27 +109,40 @@ static void help_one(const struct plainhelp *h, struct buf *b,
     free(example);
 }
 
+static void add_heading(struct buf *b, enum action_menu menu, bool is_advanced)
+{
+    buf_append_text(b, prose_style(1, PROSE_BOLD));
+    if (is_advanced) {
+        buf_printf(b, _("%s: %s"), _("Advanced"), action_menu_title(menu));
+    } else {
+        buf_append_text(b, action_menu_title(menu));
+    }
+    buf_printf(b, "%s\n", prose_style(1, PROSE_END));
+}
+
 /* A row without a menu is listed with its partner, the row before it. */
 static void help_menu(const struct plainhelp *h, struct buf *b,
-                      enum action_menu menu)
+                      enum action_menu menu, bool is_advanced)
 {
-    const struct action *a;
     enum action_menu last = ACTION_MENU_ACCOUNT;
     char *left, name[ACTION_NAME];
-    size_t i;
 
-    buf_printf(b, "%s%s%s\n", prose_style(1, PROSE_BOLD),
-               action_menu_title(menu), prose_style(1, PROSE_END));
-    for (i = 0; i < action_count(); i++) {
-        a = action_at(i);
+    for (size_t i = 0, listed = 0; i < action_count(); i++) {
+        const struct action *a = action_at(i);
+
         last = a->menu != ACTION_MENU_NONE ? a->menu : last;
-        if (last == menu && a->command != NULL && !h->needs_screen(a)) {
-            left = mem_printf("%s %s", name_of(h, a, name),
-                              h->is_subcommand ? "" : a->arguments);
-            buf_printf(b, "  %-*s %s\n", h->is_subcommand ? 16 : 40, left,
-                       _(a->help));
-            free(left);
+        if (last != menu || a->command == NULL || h->needs_screen(a) ||
+            usage_is_everyday(a) == is_advanced) {
+            continue;
         }
+        if (listed++ == 0) {
+            add_heading(b, menu, is_advanced);
+        }
+        left = mem_printf("%s %s", name_of(h, a, name),
+                          h->is_subcommand ? "" : a->arguments);
+        buf_printf(b, "  %-*s %s\n", h->is_subcommand ? 16 : 40, left,
+                   _(a->help));
+        free(left);
     }
 }
 
@@ -140,7 +153,11 @@ static void help_all(const struct plainhelp *h, struct buf *b)
     plainhelp_overview(b);
     add_summaries(b, _("Ways to stop:"), ways_to_stop);
     for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
-        help_menu(h, b, menu);
+        help_menu(h, b, menu, false);
+    }
+    buf_append_text(b, "\n");
+    for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
+        help_menu(h, b, menu, true);
     }
     buf_append_text(b, _("Only in the TUI:"));
     for (size_t i = 0, named = 0; i < action_count(); i++) {

@@ -242,7 +242,7 @@ static void add_keys(struct help *h)
     add_moves(h, is_search ? 0 : HELP_BASIC, sizeof moves / sizeof moves[0]);
 }
 
-static void add_commands(struct help *h)
+static void add_commands_of_kind(struct help *h, bool are_everyday)
 {
     size_t i;
 
@@ -250,7 +250,7 @@ static void add_commands(struct help *h)
         const struct action *a = action_at(i);
         char *left, *text;
 
-        if (a->command == NULL) {
+        if (a->command == NULL || usage_is_everyday(a) != are_everyday) {
             continue;
         }
         left = mem_printf("%s %s", a->command, a->arguments);
@@ -261,6 +261,13 @@ static void add_commands(struct help *h)
         free(left);
         free(text);
     }
+}
+
+static void add_commands(struct help *h)
+{
+    add_commands_of_kind(h, true);
+    add_heading(h, _("Advanced"));
+    add_commands_of_kind(h, false);
 }
 
 static void add_common(struct help *h)

@@ -154,11 +154,13 @@ def lines(shell):
         'Only in the TUI:')
     if '  redraw ' in offered or 'redraw' not in others or '  use ' not in offered:
         raise Failure('help does not offer just what works without the screen')
-    first, stops, rest = (part.split('\n')[1:] for part in offered.split('\n\n'))
+    first, stops, rest, advanced = (part.split('\n')[1:] for part in offered.split('\n\n'))
     names = [line.split()[0] for line in rest if line.startswith('  ')]
     if (len(first), len(stops)) != (17, 5) or any(
             line.split()[0].strip(',') not in names for line in first + stops):
         raise Failure('help does not begin with 17 commands and five ways to stop')
+    if 'locate' in names or not any(line.startswith('  locate ') for line in advanced):
+        raise Failure('help does not put the advanced commands last')
     for one, partner in ('copies', 'wait'), ('trash', 'restore'), ('follow', 'unfollow'):
         if names[names.index(one) + 1] != partner:
             raise Failure('help parts %s from %s' % (partner, one))
