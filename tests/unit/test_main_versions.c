@@ -875,6 +875,28 @@ static void revert_asks_first(void **state)
     }
 }
 
+static void the_recovery_note_hides_no_news(void **state)
+{
+    struct event *session = fixture_session(true),
+                 *status = event_new(EVENT_ROWS);
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    session->session.has_note = true;
+    stage_post(&s, session);
+    rows_init(&status->rows, ROWS_STATUS);
+    *(struct row_status *)rows_add(&status->rows) = (struct row_status){
+        .kind = STATUS_RECOVERY_NOTE, .message = mem_strdup("Write it down")};
+    stage_post(&s, status);
+    screen_tick(s.screen, s.now_ms += 60000);
+    main_state_choose_file(screen_ui(s.screen), "recipes");
+    assert_true(stage_shows(&s, "There is a newer version."));
+    main_state_choose_file(screen_ui(s.screen), "songs");
+    assert_true(stage_shows(&s, "Write down your recovery note"));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -909,6 +931,7 @@ int main(void)
         cmocka_unit_test(a_version_shows_untidy_files),
         cmocka_unit_test(a_version_sorts_numbers_by_value),
         cmocka_unit_test(revert_asks_first),
+        cmocka_unit_test(the_recovery_note_hides_no_news),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

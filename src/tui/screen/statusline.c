@@ -284,16 +284,20 @@ static bool warns(const struct ui *ui, int columns, char *out, size_t size)
             version_advice(item, columns < STATUS_MICRO, out, size));
 }
 
+/* A concern's key opens the list of problems while there is one. */
+static enum concern shown_concern(const struct ui *ui)
+{
+    return model_problem(&ui->model, NULL, NULL) == NULL
+               ? model_concern(&ui->model)
+               : CONCERN_NONE;
+}
+
 /* What stands there until it is dealt with; false when nothing does.
  * It lowers `level` for mere news. */
 static bool reminds(const struct ui *ui, int room, enum notice_level *level,
                     char *out, size_t size)
 {
-    /* Their key opens the list of problems while there is one. */
-    enum concern which = model_problem(&ui->model, NULL, NULL) == NULL
-                             ? model_concern(&ui->model)
-                             : CONCERN_NONE;
-    const struct action *w = action_for_key("w", tables_contexts(ui));
+    const enum concern which = shown_concern(ui);
     const struct row_status *gone = model_no_tracker(&ui->model, NULL);
 
     if (gone != NULL && !gone->is_problem) {
@@ -322,12 +326,22 @@ static bool reminds(const struct ui *ui, int room, enum notice_level *level,
         snprintf(out, size, _("%s can host %s.  ! Details"),
                  ui->model.concerns[which]->user,
                  ui->model.concerns[which]->group);
-    } else if (model_has_status(&ui->model, STATUS_RECOVERY_NOTE) &&
-               model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* Advice that may stand for weeks, so it must hide nothing else. */
+static bool advises(const struct ui *ui, char *out, size_t size)
+{
+    const struct action *w = action_for_key("w", tables_contexts(ui));
+
+    if (model_is_note_due(&ui->model) && w->kind == COMMAND_NOTE) {
         snprintf(out, size, "%s", _("Write down your recovery note: w"));
-    } else if (which == CONCERN_OWNER) {
+    } else if (shown_concern(ui) == CONCERN_OWNER) {
         snprintf(out, size, _("You are the only owner of %s.  ! Details"),
-                 ui->model.concerns[which]->group);
+                 ui->model.concerns[CONCERN_OWNER]->group);
     } else {
         return false;
     }
@@ -408,6 +422,20 @@ static bool reverts(const struct ui *ui, char *out, size_t size)
     return r != NULL;
 }
 
+static int draw_reminder(struct canvas *c, int x, int y, const struct phrase *r,
+                         enum notice_level urgency, const char *text)
+{
+    const int room = room_for(text, c, r);
+    /* The sign of a warning would be taken for the key in the text. */
+    const enum notice_level level =
+        strchr(text, '!') != NULL ? NOTICE_ASK : urgency;
+
+    x += draw_level(c, x, y, level);
+    draw_cut(c, x, y, room - x, level == NOTICE_INFO ? ROLE_TEXT : ROLE_WARNING,
+             text);
+    return room;
+}
+
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                          const struct phrase *r)
 {
@@ -437,17 +465,14 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         draw_cut(c, x, y, room - x, ROLE_TEXT, said);
     } else if (ui_dialog(ui) == NULL && reminds(ui, c->width - r->width - 4,
                                                 &urgency, said, sizeof(said))) {
-        room = room_for(said, c, r);
-        /* The sign of a warning would be taken for the key in the text. */
-        level = strchr(said, '!') != NULL ? NOTICE_ASK : urgency;
-        x += draw_level(c, x, y, level);
-        draw_cut(c, x, y, room - x,
-                 level == NOTICE_INFO ? ROLE_TEXT : ROLE_WARNING, said);
+        room = draw_reminder(c, x, y, r, urgency, said);
     } else if (ui_dialog(ui) == NULL && ui->view->says != NULL &&
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
         x += draw_level(c, x, y, level);
         draw_clauses(c, x, y, room - x, ROLE_TEXT, said);
+    } else if (ui_dialog(ui) == NULL && advises(ui, said, sizeof(said))) {
+        room = draw_reminder(c, x, y, r, NOTICE_WARNING, said);
     } else if (s != NULL && s->session.callable >= CALLABLE_CLOSED &&
                (c->width >= STATUS_TIGHT ||
                 s->session.callable == CALLABLE_STRICT)) {

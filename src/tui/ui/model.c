@@ -414,6 +414,11 @@ bool model_has_note(const struct model *m)
     return m->session != NULL && m->session->session.has_note;
 }
 
+bool model_is_note_due(const struct model *m)
+{
+    return model_has_note(m) && model_has_status(m, STATUS_RECOVERY_NOTE);
+}
+
 struct speed model_limit(const struct model *m, enum speed_direction d)
 {
     const struct event_limit *l;

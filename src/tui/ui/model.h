@@ -94,6 +94,7 @@ const char *model_offline_host(const struct model *m);
 enum concern model_concern(const struct model *m);
 void model_end_concern(struct model *m, enum concern which);
 bool model_has_note(const struct model *m); /* a password to be written down */
+bool model_is_note_due(const struct model *m); /* and `status` asks for that */
 bool model_is_all_paused(const struct model *m);
 bool model_is_logged_in(const struct model *m);
 bool model_is_connected(const struct model *m);

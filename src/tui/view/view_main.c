@@ -625,7 +625,9 @@ static bool advises(const struct ui *ui, char *out, size_t size)
         version_advice(main_state_item(ui), is_brief, out, size)) {
         return true;
     }
-    if (g == NULL || g->is_followed || !text_equal(g->name, ui->joined)) {
+    /* The offer would hide a newcomer's reminder of the recovery note. */
+    if (g == NULL || g->is_followed || !text_equal(g->name, ui->joined) ||
+        model_is_note_due(&ui->model)) {
         return false;
     }
     snprintf(out, size, "%s",
