@@ -19,10 +19,12 @@
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
 #include "msgq/status.h"
+#include "tui/pane/groups_state.h"
 #include "tui/screen/screen.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/ui.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static struct stage s;
 static struct command *taken;
@@ -310,6 +312,48 @@ static void group_removal_tells_of_invitations_once(void **state)
     }
 }
 
+/* The fixture's members, who are all readers but for alice and `member`. */
+static struct event *readers_and(const char *member)
+{
+    struct event *e = fixture_members();
+
+    for (size_t i = 1; i < e->rows.count; i++) {
+        struct row_member *m = &e->rows.members[i];
+
+        m->role = text_equal(m->user, member) ? GROUP_MEMBER : GROUP_READER;
+        m->is_unchecked = false;
+    }
+    return e;
+}
+
+static void no_reader_is_proposed_as_an_owner(void **state)
+{
+    struct event *told = fixture_group_notice(NOTICE_WARNING, 0, "One owner");
+    struct event *reply = readers_and("erin");
+    struct command *asked;
+
+    (void)state;
+    go_to_members();
+    post_group(1, 0);
+    stage_post(&s, readers_and(NULL));
+    assert_false(stage_shows(&s, "You are the only owner"));
+
+    told->warning = mem_strdup("one_owner");
+    stage_post(&s, told);
+    press("1");
+    stage_answer_all(&s);
+    press("!");
+    asked = stage_take(&s, COMMAND_MEMBERS);
+    assert_non_null(asked);
+    reply->kind = EVENT_REPLY;
+    reply->request = asked->request;
+    command_free(asked);
+    stage_post(&s, reply);
+    assert_true(stage_shows(&s, "Make erin an owner, too."));
+    press("o");
+    assert_string_equal(groups_state_member(screen_ui(s.screen))->user, "erin");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -327,6 +371,7 @@ int main(void)
         STAGED(group_is_hidden_on_request),
         STAGED(history_has_whole_sentences),
         STAGED(group_removal_tells_of_invitations_once),
+        STAGED(no_reader_is_proposed_as_an_owner),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include <locale.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -424,22 +425,40 @@ static void page_warnings_change_nothing_by_enter(void **state)
 
 #define TEST(test) cmocka_unit_test_teardown(test, close_stage)
 
+static void post_friend(const char *group, const char *user)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->group = mem_strdup(group);
+    e->user = mem_strdup(user);
+    e->text = mem_printf("%s joined with your invitation of today.", user);
+    stage_post(&s, e);
+}
+
 static void page_names_all_friends_who_came(void **state)
 {
+    enum { PUPILS = 30 };
+    char name[sizeof "pupil00"];
+
     (void)state;
     pages_open(&s, "invite");
     pages_press(&s, "\n");
-    for (int i = 0; i < 2; i++) {
-        struct event *e = event_new(EVENT_NOTICE);
-
-        e->group = mem_strdup("dev_team");
-        e->user = mem_strdup(i == 0 ? "ben" : "eva");
-        e->text = mem_printf("%s is in.", e->user);
-        stage_post(&s, e);
+    for (unsigned i = 0; i < PUPILS; i++) {
+        snprintf(name, sizeof name, "pupil%02u", i);
+        post_friend("film-club", name);
     }
+    post_friend("dev_team", "carol");
     pages_press(&s, "!");
-    assert_true(stage_shows(&s, "ben is in. eva is in."));
-    assert_true(stage_shows(&s, "Wrong person? x removes eva."));
+    for (unsigned i = 0; i < PUPILS; i++) {
+        snprintf(name, sizeof name, "pupil%02u", i);
+        assert_true(stage_shows(&s, name));
+    }
+    assert_true(stage_shows_at(&s, 80, 24, "(film-club),"));
+    assert_true(stage_shows(&s, "(dev_team)"));
+    pages_press(&s, "x");
+    stage_answer_all(&s);
+    assert_true(stage_shows(&s, "Enter Remove member"));
+    assert_true(stage_shows(&s, "▌ carol"));
 }
 
 static void page_start_names_the_router_only_if_it_is_asked(void **state)

@@ -186,20 +186,47 @@ static bool invites_key(struct page *p, int key)
 /* ---- A friend came, and could be a second owner ------------------------- */
 
 static const struct page_line friend_lines[] = {
-    {.kind = PAGE_TEXT, "*{notice}*"},
+    {.kind = PAGE_TEXT, "*{notice}*", .when = "!friends"},
+    {.kind = PAGE_TEXT,
+     N_("*Joined with your invitations:* {friends} ({group})"),
+     .when = "friends"},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Wrong person? ^x^ removes {user}."), .key = 'x'},
+    {.kind = PAGE_TEXT,
+     N_("Wrong person? ^x^ removes {user}."),
+     .key = 'x',
+     .when = "!friends"},
+    {.kind = PAGE_TEXT,
+     N_("Wrong person? ^x^ lets you choose whom to remove."),
+     .key = 'x',
+     .when = "friends"},
     {.kind = PAGE_KEYS, N_("Enter All is well  x Remove")},
     {.kind = PAGE_END},
 };
 
+/* Leave the page for its group's members, where Enter runs `action`. The cursor
+ * starts on the member in the page's value `value`. */
+static void choose_member(struct page *p, const char *action, const char *value)
+{
+    views_show(p->ui, VIEW_GROUPS);
+    groups_state_choose(p->ui, page_get(p, "group"));
+    groups_state(p->ui)->t.focus = GROUPS_MEMBERS;
+    groups_state_choose_member(p->ui, page_get(p, value));
+    groups_state(p->ui)->pending = action;
+    page_close(p);
+}
+
 static bool friend_key(struct page *p, int key)
 {
-    if (key == 'x') {
-        model_end_concern(&p->ui->model, CONCERN_OWNER);
+    if (key != 'x') {
+        return false;
+    }
+    model_end_concern(&p->ui->model, CONCERN_OWNER);
+    if (page_has(p, "friends")) {
+        choose_member(p, "group.remove_member", "user");
+    } else {
         page_finish(p, page_command(p, COMMAND_REMOVE_MEMBER, "user"));
     }
-    return key == 'x';
+    return true;
 }
 
 static const struct page_line owner_lines[] = {
@@ -239,7 +266,7 @@ static void name_friends(struct ui *ui, struct ui_request *r, struct event *e)
     for (size_t i = 0; i < e->rows.count && !page_has(p, "second"); i++) {
         const struct row_member *m = &e->rows.members[i];
 
-        if (m->role != GROUP_OWNER && !m->is_unchecked) {
+        if (groups_state_could_own(m) && !m->is_unchecked) {
             page_set(p, page_has(p, "first") ? "second" : "first", m->user);
         }
     }
@@ -248,12 +275,7 @@ static void name_friends(struct ui *ui, struct ui_request *r, struct event *e)
 static bool owner_key(struct page *p, int key)
 {
     if (key == 'o') {
-        views_show(p->ui, VIEW_GROUPS);
-        groups_state_choose(p->ui, page_get(p, "group"));
-        groups_state(p->ui)->t.focus = GROUPS_MEMBERS;
-        groups_state_choose_other(p->ui, true);
-        groups_state(p->ui)->pending = "group.set_role";
-        page_close(p);
+        choose_member(p, "group.set_role", "first");
     }
     return key == 'o';
 }
@@ -371,6 +393,9 @@ void page_concern(struct ui *ui)
     page_set(p, "group", told->group);
     page_set(p, "user", told->user);
     page_set_flag(p, "early", text_equal(told->warning, "possible_host"));
+    if (which == CONCERN_FRIEND && ui->model.friend_count > 1) {
+        page_set(p, "friends", ui->model.friends);
+    }
     if (which == CONCERN_OWNER) {
         ui_send(ui, page_command(p, COMMAND_MEMBERS, NULL), name_friends)
             ->dialog = p->dialog;

@@ -5,6 +5,7 @@
 
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "util/mem.h"
 #include "util/text.h"
 
 struct groups_view *groups_state(const struct ui *ui)
@@ -46,6 +47,40 @@ void groups_state_choose_other(struct ui *ui, bool managed)
     seek_other(ui);
 }
 
+bool groups_state_could_own(const struct row_member *m)
+{
+    return m->role == GROUP_MEMBER || m->role == GROUP_ADMIN;
+}
+
+static void seek_member(struct ui *ui)
+{
+    struct groups_view *v = groups_state(ui);
+    const struct table *t = &v->t.table[GROUPS_MEMBERS];
+    const struct row_member *found = NULL;
+
+    if (v->sought == NULL || t->count == 0) {
+        return;
+    }
+    for (int i = 0; i < t->count; i++) {
+        const struct row_member *m = t->rows[i];
+
+        if (text_equal(m->user, v->sought) ||
+            (found == NULL && groups_state_could_own(m))) {
+            found = m;
+        }
+    }
+    mem_set_string(&v->sought, NULL);
+    if (found != NULL) {
+        tables_choose(ui, &v->t, GROUPS_MEMBERS, found->user);
+    }
+}
+
+void groups_state_choose_member(struct ui *ui, const char *user)
+{
+    mem_set_string(&groups_state(ui)->sought, user);
+    seek_member(ui);
+}
+
 void groups_state_update(struct ui *ui)
 {
     struct tables *v = &groups_state(ui)->t;
@@ -57,6 +92,7 @@ void groups_state_update(struct ui *ui)
     }
     tables_drop_marks(v, GROUPS_REQUESTS); /* who does not wait any more */
     seek_other(ui);
+    seek_member(ui);
 }
 
 const char *groups_state_name(const struct ui *ui)

@@ -24,6 +24,7 @@ struct groups_view {
     /* Of a tracker on this computer: "host:port", and what others paste. */
     char *tracker, *address;
     bool seeks_other, seeks_managed; /* see groups_state_choose_other() */
+    char *sought; /* see groups_state_choose_member(); or NULL */
 };
 
 struct groups_view *groups_state(const struct ui *ui);
@@ -36,6 +37,13 @@ void groups_state_choose(struct ui *ui, const char *group);
 /* Choose the first member other than the user; with `managed`, the first whom
  * the user may remove. */
 void groups_state_choose_other(struct ui *ui, bool managed);
+
+/* Choose `user` once the members are listed. Without such a member, choose the
+ * first who could become an owner. */
+void groups_state_choose_member(struct ui *ui, const char *user);
+
+/* Whether advice may propose `m` as another owner. */
+bool groups_state_could_own(const struct row_member *m);
 
 /* What is chosen, NULL without any. */
 const char *groups_state_name(const struct ui *ui);

@@ -466,7 +466,7 @@ static void dismiss_joined(struct ui *ui, int key)
 {
     const struct event *told = ui->model.concerns[CONCERN_FRIEND];
 
-    if (told != NULL && !ui->model.has_several_friends && key != '!' &&
+    if (told != NULL && ui->model.friend_count == 1 && key != '!' &&
         key != ':' && ui_wall(ui) - told->time >= SCREEN_JOINED_S) {
         model_end_concern(&ui->model, CONCERN_FRIEND);
     }

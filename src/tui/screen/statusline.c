@@ -312,7 +312,7 @@ static bool reminds(const struct ui *ui, int room, enum notice_level *level,
     } else if (which == CONCERN_FRIEND && !warns(ui, room, out, size)) {
         *level = NOTICE_INFO;
         snprintf(out, size,
-                 ui->model.has_several_friends
+                 ui->model.friend_count > 1
                      ? _("%s and others joined.  ! Details")
                      : _("%s joined."),
                  ui->model.concerns[which]->user);

@@ -8,6 +8,7 @@
 
 #include "msgq/status.h"
 #include "tui/ui/rowset.h"
+#include "util/commalist.h"
 #include "util/text.h"
 #include "util/mem.h"
 
@@ -50,6 +51,7 @@ void model_close(struct model *m)
     rowset_free(m->news);
     rowset_free(m->found);
     free(m->moving);
+    free(m->friends);
     memset(m, 0, sizeof(*m));
 }
 
@@ -62,17 +64,20 @@ static void replace(struct event **slot, struct event *e)
 /* One invitation may be for several, and the last must not hide the others. */
 static void add_friend(struct model *m, struct event *e)
 {
-    enum { LONGEST = 400 };
     const struct event *before = m->concerns[CONCERN_FRIEND];
 
-    m->has_several_friends = before != NULL;
-    if (before != NULL && before->text != NULL && e->text != NULL &&
-        strlen(before->text) < LONGEST) {
-        char *all = mem_printf("%s %s", before->text, e->text);
+    if (before == NULL) {
+        mem_set_string(&m->friends, NULL);
+        m->friend_count = 0;
+    } else if (!text_equal(before->group, e->group)) {
+        char *names = m->friends;
 
-        free(e->text);
-        e->text = all;
+        m->friends =
+            mem_printf("%s (%s)", names, model_group_title(m, before->group));
+        free(names);
     }
+    commalist_add(&m->friends, e->user);
+    m->friend_count++;
     replace(&m->concerns[CONCERN_FRIEND], e);
 }
 

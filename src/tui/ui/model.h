@@ -43,7 +43,10 @@ struct model {
     struct event *pieces;
     struct event *rates;
     struct event *concerns[CONCERN_NONE];
-    bool has_several_friends; /* CONCERN_FRIEND stands for more than one */
+    /* All whom CONCERN_FRIEND stands for, or NULL. A group follows its members,
+     * except for that of the concern: "ben, eva (club), tom". */
+    char *friends;
+    size_t friend_count;
     struct event *tables[ROWS_FIELDS + 1];           /* by kind of rows */
     struct rowset *files, *transfers, *news, *found; /* over those tables */
     uint64_t moves;   /* how often all files or transfers got new addresses */

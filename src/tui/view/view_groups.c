@@ -375,6 +375,7 @@ static void free_state(void *state)
 
     free(v->tracker);
     free(v->address);
+    free(v->sought);
 }
 
 static void leave(struct ui *ui)
@@ -461,6 +462,18 @@ static const char *copied(const struct ui *ui)
     return groups_state_name(ui);
 }
 
+static bool has_possible_owner(const struct ui *ui, const char *group)
+{
+    const struct rows *r = model_rows_of(&ui->model, ROWS_MEMBERS, group, NULL);
+
+    for (size_t i = 0; i < r->count; i++) {
+        if (groups_state_could_own(&r->members[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A second owner is asked for when there is somebody to choose. */
 static bool says(const struct ui *ui, enum notice_level *level, char *out,
                  size_t size)
@@ -478,7 +491,7 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
     snprintf(out, size, "%s",
              _("You are the only owner; R on a member makes a second one"));
     return g != NULL && g->role == GROUP_OWNER && g->owners == 1 &&
-           g->members > 1;
+           has_possible_owner(ui, g->name);
 }
 
 const struct view_ops view_groups = {

@@ -85,7 +85,9 @@ static bool is_me(const struct core *c, const struct card *who)
     return who != NULL && strcmp(who->id, profile_user_id(c->profile)) == 0;
 }
 
-static void tell_deed(struct core *c, const char *group, const struct deed *d)
+/* Every use of the user's invitations is told, since it may be a stranger's. */
+static void tell_deed(struct core *c, const char *group, const struct deed *d,
+                      bool is_recent)
 {
     enum entry_act act = d->entry->act;
     char *sentence;
@@ -99,7 +101,7 @@ static void tell_deed(struct core *c, const char *group, const struct deed *d)
                              d->about->name,
                              moment_of(d->invitation->time, e->time).brief);
         core_post(c, e);
-    } else if (!is_me(c, d->by) &&
+    } else if (is_recent && !is_me(c, d->by) &&
                (act == ENTRY_SETTLE || act == ENTRY_REMOVE ||
                 (act == ENTRY_ROLE && is_me(c, d->about)))) {
         sentence = groupnews_sentence(d);
@@ -124,6 +126,21 @@ static void tell_end(struct core *c, const char *group, const struct roster *r,
     }
 }
 
+/* Whether the last entry adds the first person who could be a second owner.
+ * Readers do not count. */
+static bool has_first_friend_joined(const struct history *h)
+{
+    const struct roster *r = h->roster;
+    uint32_t readers = 0;
+
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        readers += r->members[i].role == ROSTER_READER;
+    }
+    return h->entries[r->count - 1]->act == ENTRY_ADD &&
+           r->members[r->member_count - 1].role != ROSTER_READER &&
+           r->past_count - readers == 2;
+}
+
 void groupnews_changed(struct core *c, const char *group,
                        const struct history *h, struct chronicle *chronicle,
                        uint32_t from, bool was_in)
@@ -139,19 +156,16 @@ void groupnews_changed(struct core *c, const char *group,
         tell_end(c, group, r, chronicle);
         return;
     }
-    if (r->count - from > GROUPNEWS_RECENT) {
-        from = r->count - GROUPNEWS_RECENT;
-    }
-    /* It is asked when it can be answered: after the first friend came. */
-    if (r->past_count == 2 && me->role == ROSTER_OWNER &&
-        h->entries[r->count - 1]->act == ENTRY_ADD) {
+    /* It is asked when it can be answered. */
+    if (me->role == ROSTER_OWNER && has_first_friend_joined(h)) {
         core_warn(c, 0, "one_owner", group,
                   _("You are the only owner of %s. If you lose your password, "
                     "nobody can choose admins or delete the group any more."),
                   group);
     }
     for (uint32_t i = from; i < r->count; i++) {
-        tell_deed(c, group, chronicle_deed(chronicle, i));
+        tell_deed(c, group, chronicle_deed(chronicle, i),
+                  r->count - i <= GROUPNEWS_RECENT);
     }
 }
 

@@ -509,9 +509,9 @@ bool follow_status_add(struct core *c, struct rows *list)
                     .cause = "removed",
                     .is_problem = true,
                     .message = mem_printf(
-                        _("Auto-download is on for %s, but you are no longer a "
-                          "member. Your copies stay, and get no updates. Ask "
-                          "for a new invitation, or end the rule."),
+                        _("Auto-download is on for %s, but you are no longer "
+                          "in that group. Your copies stay, and get no "
+                          "updates."),
                         r->group),
                     .command = status_command("unfollow", r->group, NULL)});
         }
