@@ -15,7 +15,7 @@ FILES = 150  # more than the engine sends for a preview
 
 
 def one_file_of_a_folder(screen: Screen, album: str, home: str) -> None:
-    screen.wait(row('album/', ''), 'Enter shows what is in it')
+    screen.wait(row('album/', ''))
     screen.keys('Enter')
     screen.wait(row('000.txt', ''))
     screen.keys('Enter')

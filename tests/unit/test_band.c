@@ -674,29 +674,20 @@ static void post_long_list(int step)
     stage_post(&s, e);
 }
 
-static void long_list_with_folders_keeps_rows_for_the_preview(void **state)
+static void long_list_gives_no_rows_to_the_preview(void **state)
 {
-    static const int sizes[][2] = {{80, 48}, {159, 50}};
+    int page;
 
     (void)state;
-    post_long_list(3);
-    assert_false(stage_shows_at(&s, 120, 35, "─ Preview"));
-    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
-        const int width = sizes[i][0], height = sizes[i][1];
-        int page;
-
-        main_state_choose_file(ui, "item 20");
-        page = files_in_sight(width, height);
-        assert_true(page >= 12);
-        for (int n = 0; n < 6; n++) {
-            stage_key(&s, KEY_ARROW_DOWN);
-            assert_int_equal(files_in_sight(width, height), page);
-            assert_true(stage_shows_at(&s, width, height, "─ Preview"));
-            assert_true(stage_shows_at(&s, width, height, "─ Pieces"));
-        }
-    }
     post_long_list(100);
-    assert_false(stage_shows_at(&s, 159, 50, "─ Preview"));
+    page = files_in_sight(159, 50);
+    post_long_list(3);
+    main_state_choose_file(ui, "item 20");
+    for (int n = 0; n < 6; n++) {
+        stage_key(&s, KEY_ARROW_DOWN);
+        assert_int_equal(files_in_sight(159, 50), page);
+        assert_false(stage_shows_at(&s, 159, 50, "─ Preview"));
+    }
 }
 
 int main(void)
@@ -734,7 +725,7 @@ int main(void)
         TEST(notices_name_keys_instead_of_options),
         TEST(replies_and_reasons_name_menu_entries),
         TEST(status_of_a_backup_names_no_menu_entry),
-        TEST(long_list_with_folders_keeps_rows_for_the_preview),
+        TEST(long_list_gives_no_rows_to_the_preview),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -413,11 +413,14 @@ static void preview_lists_the_selected_folder(void **state)
     assert_true(stage_shows_at(&s, 120, 35, "│ cover.png "));
     assert_true(stage_shows_at(&s, 120, 35, "│ and 19 more files"));
     stage_key(&s, 'j');
-    free(stage_draw(&s, 120, 35));
+    /* The pane does not flicker while the answer is awaited. */
+    assert_true(stage_shows_at(&s, 120, 35, "─ Preview"));
     e = expect(COMMAND_CONTENTS, "raw", COMMAND_OPTION_IF_HERE, ROWS_NONE);
     e->code = P2P_ENOENT;
     stage_post(&s, e);
-    assert_true(stage_shows_at(&s, 120, 35, "Enter shows what is in it."));
+    assert_false(stage_shows_at(&s, 120, 35, "─ Preview"));
+    assert_false(stage_shows_at(&s, 200, 50, "─ Preview"));
+    assert_true(stage_shows_at(&s, 200, 50, "─ About"));
     assert_null(stage_take(&s, COMMAND_CONTENTS));
 }
 

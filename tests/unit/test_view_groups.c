@@ -532,6 +532,21 @@ static void groups_view_gives_eight_people_eight_colours(void **state)
     stage_close(&s);
 }
 
+static void groups_view_shows_a_member_no_requests(void **state)
+{
+    struct event *e = fixture_groups();
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    e->rows.groups[0].role = GROUP_MEMBER;
+    stage_post(&s, e);
+    assert_false(stage_shows(&s, " Requests "));
+    stage_key(&s, KEY_TAB);
+    assert_true(stage_shows(&s, "━ Members"));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -556,6 +571,7 @@ int main(void)
         cmocka_unit_test(groups_view_fits_three_requests),
         cmocka_unit_test(groups_view_lists_all_when_narrow),
         cmocka_unit_test(groups_view_is_safe),
+        cmocka_unit_test(groups_view_shows_a_member_no_requests),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

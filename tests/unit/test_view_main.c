@@ -821,6 +821,7 @@ static void main_look_knows_what_is_loading(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
+    screen_ui(s.screen)->main->look.is_open = true;
     free(stage_draw(&s, 200, 50));
     answer(&s, COMMAND_LOOK, P2P_ENOENT, NULL);
     assert_true(stage_shows_at(&s, 200, 50, "It is not complete yet."));

@@ -35,8 +35,12 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t);
 void main_look_draw(struct ui *ui, int pane, struct canvas *c);
 void main_look_describe(const struct ui *ui, int pane, struct pane_title *t);
 bool main_look_press(struct ui *ui, int key);
-void main_look_about(const struct ui *ui,
-                     struct canvas *c); /* with its title */
+/* Move the preview to the selected row. Returns whether it shows a text, a
+ * photo or a folder's entries. */
+bool main_look_has_content(struct ui *ui);
+void main_look_about(struct ui *ui, int pane, struct canvas *c);
+void main_look_describe_about(const struct ui *ui, int pane,
+                              struct pane_title *t);
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c);
 void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t);
 bool main_pieces_press(struct ui *ui, int key);

@@ -42,6 +42,20 @@ static bool shows_lines(const struct ui *ui)
            (shown(ui)->kind != LOOK_HEX || ui->main->look.shows_bytes);
 }
 
+bool main_look_has_content(struct ui *ui)
+{
+    struct main_look *l = &ui->main->look;
+
+    look_follow(ui);
+    /* Until the answer comes the pane stays as it is, or it would flicker. */
+    if (l->request == 0) {
+        const bool has_lines = shows_lines(ui) && shown(ui)->size > 0;
+
+        l->has_content = l->entries.count > 0 || shows_photo(ui) || has_lines;
+    }
+    return l->has_content;
+}
+
 void main_look_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     static const char *const kinds[] = {[LOOK_TEXT] = N_("text"),
@@ -256,27 +270,31 @@ static void put_fact(struct canvas *c, int *y, const char *label, char *value)
     for (char *at = value; (at = strchr(at, '\n')) != NULL;) {
         *at = ' ';
     }
-    draw_cut(c, 1, ++*y, ABOUT_LABEL - 1, ROLE_FRAME, label);
-    draw_name(c, 1 + ABOUT_LABEL, *y, c->width - ABOUT_LABEL - 2, ROLE_TEXT,
+    draw_cut(c, 1, *y, ABOUT_LABEL - 1, ROLE_FRAME, label);
+    draw_name(c, 1 + ABOUT_LABEL, (*y)++, c->width - ABOUT_LABEL - 2, ROLE_TEXT,
               value);
     free(value);
 }
 
-void main_look_about(const struct ui *ui, struct canvas *c)
+void main_look_describe_about(const struct ui *ui, int pane,
+                              struct pane_title *t)
+{
+    (void)pane;
+    if (main_state_is_inside(ui)) {
+        snprintf(t->more, sizeof(t->more), "%s", main_state_file_name(ui));
+    }
+}
+
+void main_look_about(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *directory = directory_chosen(ui);
     const struct main_item *item =
         directory != NULL ? directory : main_state_item(ui);
     const struct row_file *f = item != NULL ? item->file : NULL;
-    struct pane_title t = {.title = ""};
     char text[WORDING_MAX];
     int y = 0;
 
-    snprintf(t.title, sizeof(t.title), "%s",
-             intl_in_context(NC_("file", "About")));
-    snprintf(t.more, sizeof(t.more), "%s",
-             main_state_is_inside(ui) ? main_state_file_name(ui) : "");
-    panes_title(c, &t, false);
+    (void)pane;
     if (f != NULL && f->publisher != NULL) {
         age_note(ui, c, f->time);
         put_fact(c, &y, _("Shared"),

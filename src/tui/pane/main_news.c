@@ -97,10 +97,6 @@ void main_news_lately(struct ui *ui, int pane, struct canvas *c)
     for (int y = 0; y < c->height && (size_t)y < r->count; y++) {
         draw_happened(ui, &r->lately[y], c, y);
     }
-    if (r->count == 0) {
-        draw_cut(c, 3, 0, c->width - 3, ROLE_FRAME,
-                 _("Nothing has happened yet."));
-    }
 }
 
 /* Without the item's name, which the pane has no room for. A row from the list

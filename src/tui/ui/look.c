@@ -92,6 +92,7 @@ static void clear(struct ui *ui)
     free(l->name);
     free(l->problem);
     *l = (struct main_look){.is_open = l->is_open,
+                            .has_content = l->has_content,
                             .has_photos = l->is_open && l->has_photos,
                             .shows_bytes = l->is_open && l->shows_bytes};
 }

@@ -27,6 +27,7 @@ enum main_pane {
     MAIN_PEOPLE,
     MAIN_LATELY,
     MAIN_DAY,
+    MAIN_ABOUT,
     MAIN_PANES
 };
 
@@ -117,6 +118,7 @@ struct main_look {
     bool is_open;
     bool has_photos;  /* one was shown since it was opened */
     bool shows_bytes; /* of binary files; until it is closed, too */
+    bool has_content; /* as of the last answer */
     bool is_asked;    /* for this file; otherwise it follows the cursor */
     bool is_canceled; /* the request, whose answer is still awaited */
     char *cursor;     /* tells the row that it last followed */

@@ -144,6 +144,14 @@ static void describe(const struct ui *ui, int pane, struct pane_title *t)
     }
 }
 
+/* Only owners and admins see requests, and outsiders the state of their own. */
+static bool has_no_requests_pane(const struct tables *v)
+{
+    const struct row_group *g = tables_chosen(v, GROUPS_ALL);
+
+    return g != NULL && (g->role == GROUP_READER || g->role == GROUP_MEMBER);
+}
+
 static const struct pane panes[GROUPS_PANES] = {
     [GROUPS_ALL] = {.title = N_("All groups"),
                     .contexts = ACTION_IN_GROUPS,
@@ -159,6 +167,7 @@ static const struct pane panes[GROUPS_PANES] = {
                     .bold = true},
     [GROUPS_REQUESTS] = {.title = N_("Requests"),
                          .contexts = ACTION_IN_REQUESTS,
+                         .is_away = has_no_requests_pane,
                          .draw = groups_requests_draw,
                          .describe = describe,
                          .kind = ROWS_REQUESTS,
@@ -229,6 +238,19 @@ static int members_from(const struct ui *ui, int end)
                : 8;
 }
 
+/* Requests above members, from column `x` on and down to row `end`. */
+static void draw_people(struct ui *ui, struct canvas *c, int x, int end)
+{
+    int y = 1;
+
+    if (!has_no_requests_pane(tables_of(ui)) ||
+        tables_has_focus(ui, GROUPS_REQUESTS)) {
+        y = members_from(ui, end);
+        panes_place(ui, GROUPS_REQUESTS, c, x, 1, c->width - x, y - 1);
+    }
+    panes_place(ui, GROUPS_MEMBERS, c, x, y, c->width - x, end - y);
+}
+
 /* Groups at the left, requests and members at the right; on a large screen what
  * the group is and what happened there below. */
 static void draw_full(struct ui *ui, struct canvas *c)
@@ -238,7 +260,6 @@ static void draw_full(struct ui *ui, struct canvas *c)
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 45 / 117
                                             : (c->width - 3) * 25 / 77;
     int split = large ? bottom - ABOUT_ROWS - PANES_FRAME : bottom;
-    int middle = members_from(ui, split);
     int x = left + 3;
 
     if (large) {
@@ -246,21 +267,17 @@ static void draw_full(struct ui *ui, struct canvas *c)
         panes_place(ui, GROUPS_HISTORY, c, x, split, right - x, bottom - split);
     }
     panes_place(ui, GROUPS_ALL, c, 0, 1, x, split - 1);
-    panes_place(ui, GROUPS_REQUESTS, c, x, 1, right - x, middle - 1);
-    panes_place(ui, GROUPS_MEMBERS, c, x, middle, right - x, split - middle);
+    draw_people(ui, c, x, split);
 }
 
 /* The groups alone, or requests above members. */
 static void draw_narrow(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height, middle = members_from(ui, bottom);
-
     if (tables_has_focus(ui, GROUPS_ALL)) {
         panes_alone(ui, c);
         return;
     }
-    panes_place(ui, GROUPS_REQUESTS, c, 0, 1, c->width, middle - 1);
-    panes_place(ui, GROUPS_MEMBERS, c, 0, middle, c->width, bottom - middle);
+    draw_people(ui, c, 0, c->height);
 }
 
 /* "2 wait to join. You are the owner." */

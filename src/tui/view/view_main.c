@@ -9,6 +9,7 @@
 
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
+#include "tui/pane/traffic_draw.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -33,10 +34,9 @@ enum {
     MAIN_PEOPLE_FROM = 3,   /* rows that the people need, with their title */
     MAIN_BAND_LEAST = 6,    /* rows of Pieces and Peers */
     MAIN_LISTING_LEAST = 5, /* rows of a folder's preview, with its frame */
-    MAIN_LISTING_FROM = 12, /* files that stay in sight above that */
     MAIN_PEERS_BELOW = 8,   /* rows below a zoomed map */
     MAIN_LOOK_FROM = 160,   /* columns that have room for a look at the right */
-    MAIN_ABOUT = 5,         /* rows below that */
+    MAIN_ABOUT_ROWS = 6,    /* above that, with their frame */
     MAIN_PHOTO_LIST = 36,   /* percent of the columns, beside a photo, */
     MAIN_PHOTO_LIST_MOST = 48, /* but no more columns than these */
     MAIN_DAY_ROWS = 9,         /* with their frames */
@@ -261,6 +261,9 @@ static const struct pane panes[MAIN_PANES] = {
                   .opens = '2',
                   .draw = main_news_day,
                   .describe = main_news_describe_day},
+    [MAIN_ABOUT] = {.title = NC_("file", "About"),
+                    .draw = main_look_about,
+                    .describe = main_look_describe_about},
 };
 
 static const char *const columns[] = {[MAIN_BY_NAME] = N_("Name"),
@@ -328,16 +331,28 @@ static int draw_band(struct ui *ui, struct canvas *c)
 /* At the right of a wide screen; returns the columns that are left. */
 static int draw_look(struct ui *ui, struct canvas *c, int end)
 {
-    int x = c->width - c->width * 3 / 10;
-    int below = end >= 2 * MAIN_ABOUT ? MAIN_ABOUT : 0;
-    struct canvas box = canvas_inside(c, x, 1, c->width - x, end - 1);
+    const int width = c->width * 3 / 10, x = c->width - width;
+    int y = end;
 
     if (c->width < MAIN_LOOK_FROM) {
         return c->width;
     }
-    box = panes_place_above(ui, MAIN_LOOK, &box, below);
-    main_look_about(ui, &box);
+    if (ui->main->look.is_open || main_look_has_content(ui)) {
+        y = end > 2 * MAIN_ABOUT_ROWS ? 1 + MAIN_ABOUT_ROWS : 1;
+        panes_place(ui, MAIN_LOOK, c, x, y, width, end - y);
+    } else if (ui->main->t.table[MAIN_FILES].count == 0) {
+        return c->width;
+    }
+    if (y > 1) {
+        panes_place(ui, MAIN_ABOUT, c, x, 1, width, y - 1);
+    }
     return x;
+}
+
+static bool had_traffic_today(const struct ui *ui)
+{
+    return traffic_draw_total(ui, WINDOW_DAY, false) > 0 ||
+           traffic_draw_total(ui, WINDOW_DAY, true) > 0;
 }
 
 /* What stands between the new files and row `end`, from column `x` on; returns
@@ -346,10 +361,11 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
 {
     int y = 2 + PANES_FRAME + ui->main->t.table[MAIN_FILES].count;
 
-    if (end - MAIN_LATELY_LEAST < MIN(y, 2 + PANES_FRAME + MAIN_FILES_LEAST)) {
+    if (model_rows(&ui->model, ROWS_LATELY)->count == 0 ||
+        end - MAIN_LATELY_LEAST < MIN(y, 2 + PANES_FRAME + MAIN_FILES_LEAST)) {
         return end;
     }
-    if (c->cells->height >= LAYOUT_TALL_FROM &&
+    if (c->cells->height >= LAYOUT_TALL_FROM && had_traffic_today(ui) &&
         end - y >= MAIN_LATELY_LEAST + MAIN_DAY_ROWS) {
         end -= MAIN_DAY_ROWS;
         panes_place(ui, MAIN_DAY, c, x, end, c->width - x, MAIN_DAY_ROWS);
@@ -360,21 +376,19 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
 }
 
 /* Without a column for the preview, a list with folders has one in the rows
- * above `end` that it leaves empty or can spare. It is there for every row, so
- * that the cursor does not resize the list. Returns its first row. */
+ * above `end`, while it has something to show. It takes only rows that the list
+ * leaves empty, so that no file moves when it appears. Returns its first row.
+ */
 static int draw_listing(struct ui *ui, struct canvas *c, int x, int end)
 {
-    int y = 2 + PANES_FRAME + (int)main_state_count(ui);
+    const int y = 2 + PANES_FRAME + (int)main_state_count(ui);
+    const bool has_room =
+        c->width < MAIN_LOOK_FROM && end - y >= MAIN_LISTING_LEAST;
 
-    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open ||
-        ui->main->t.table[MAIN_FILES].kept.shown_sum.folders == 0) {
+    if (!has_room || ui->main->look.is_open ||
+        ui->main->t.table[MAIN_FILES].kept.shown_sum.folders == 0 ||
+        !main_look_has_content(ui)) {
         return end;
-    }
-    if (end - y < MAIN_LISTING_LEAST) {
-        y = end - MAX(end / 3, MAIN_LISTING_LEAST);
-        if (y < 2 + PANES_FRAME + MAIN_LISTING_FROM) {
-            return end;
-        }
     }
     panes_place(ui, MAIN_LOOK, c, x, y, c->width - x, end - y);
     return y;

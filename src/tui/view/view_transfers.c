@@ -196,6 +196,12 @@ static void draw_history(struct ui *ui, struct canvas *c)
                    KEY_ARROW_RIGHT);
 }
 
+static bool has_pane(const struct tables *v, int pane)
+{
+    return pane != TRANSFERS_NEXT || v->table[pane].count > 0 ||
+           v->focus == pane;
+}
+
 /* Row by row to who has more to show, and then a blank one; returns the rest.
  */
 static int deal_rows(const struct tables *v, int room, int *rows)
@@ -204,8 +210,9 @@ static int deal_rows(const struct tables *v, int room, int *rows)
         for (int before = -1; before != room;) {
             before = room;
             for (int p = 0; p < TRANSFERS_PANES && room > 0; p++) {
-                if (rows[p] <
-                    (v->table[p].count > 0 ? v->table[p].count : 1) + blank) {
+                if (has_pane(v, p) &&
+                    rows[p] < (v->table[p].count > 0 ? v->table[p].count : 1) +
+                                  blank) {
                     rows[p]++;
                     room--;
                 }
@@ -217,6 +224,7 @@ static int deal_rows(const struct tables *v, int room, int *rows)
 
 static void draw_three(struct ui *ui, struct canvas *c)
 {
+    const struct tables *v = tables_of(ui);
     int rows[TRANSFERS_PANES] = {0},
         room = c->height - 1 - TRANSFERS_PANES * PANES_FRAME;
     int graph = room / 2 > GRAPH_MOST ? GRAPH_MOST : room / 2, y = 1;
@@ -225,14 +233,21 @@ static void draw_three(struct ui *ui, struct canvas *c)
         settings_on(ui->setup->settings, SETTING_PLAIN)) {
         graph = 0;
     }
-    room = deal_rows(tables_of(ui), room - graph, rows);
+    if (!has_pane(v, TRANSFERS_NEXT)) {
+        room += PANES_FRAME;
+    }
+    room = deal_rows(v, room - graph, rows);
     rows[TRANSFERS_DONE] += room;
     for (int p = 0; p < TRANSFERS_PANES; p++) {
         int rest = p == TRANSFERS_MOVING ? graph : 0;
         struct canvas box =
             canvas_inside(c, 0, y, c->width, rows[p] + rest + PANES_FRAME);
-        struct canvas history = panes_place_above(ui, p, &box, rest);
+        struct canvas history;
 
+        if (!has_pane(v, p)) {
+            continue;
+        }
+        history = panes_place_above(ui, p, &box, rest);
         if (rest > 0) {
             history = canvas_inside(&history, 2, 0, history.width - 2, rest);
             draw_history(ui, &history);
