@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The initials in Copies cost a question only for files whose copies change, and those that are
-no longer kept current disappear."""
+"""The names in Peers cost a question only for files whose copies change. In a large group, a
+file's names are current once it is selected."""
 import os
 import re
 
@@ -18,16 +18,17 @@ def count_asked(client: Client) -> int:
 
 
 def commands_keep_names(lab: Lab, screen: Screen, ada: Client, ben: Client) -> None:
-    screen.wait(*(r'film-%d .* A·· 1 ' % n for n in range(FILMS)))
+    screen.wait(*(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
+    screen.wait('Has it +● ada')
     before = count_asked(ben)
     check(before >= FILMS, 'the log tells of the questions')
     ben.do('list_files club')
     ada.do('share %s club' % make_file(lab.path('late'), 100, FILMS))
-    screen.wait('late .* A·· 1 ', *(r'film-%d .* A·· 1 ' % n for n in range(FILMS)))
+    screen.wait('late .* ada +1 ', *(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
     check(count_asked(ben) - before < FILMS, 'a command does not repeat all questions')
 
 
-def large_group_drops_names(lab: Lab, screen: Screen, ada: Client, cleo: Client) -> None:
+def large_group_asks_again(lab: Lab, screen: Screen, ada: Client, cleo: Client) -> None:
     os.mkdir(lab.path('served'))
     os.mkdir(lab.path('served', 'stills'))
     for n in range(KEEPERS_FILES):
@@ -38,8 +39,10 @@ def large_group_drops_names(lab: Lab, screen: Screen, ada: Client, cleo: Client)
     cleo.do('get club film-5')
     text = screen.wait('film-5 .* 2 ')
     check(not re.search('▌.*film-5', text), 'the file is not selected')
-    screen.wait('film-5 .* A·· 2 ', gone=True)
-    print('ok: a large group shows no initials that are out of date')
+    screen.keys('/')
+    screen.type('film-5')
+    screen.wait('▌.*film-5', 'Has it +● ada +● cleo')
+    print('ok: a large group shows no names that are out of date')
 
 
 def main() -> None:
@@ -59,7 +62,7 @@ def main() -> None:
         screen.wait('Files club /')
         screen.leave_dialog('Files club /')
         commands_keep_names(lab, screen, ada, ben)
-        large_group_drops_names(lab, screen, ada, cleo)
+        large_group_asks_again(lab, screen, ada, cleo)
 
 
 clientlib.run(main)

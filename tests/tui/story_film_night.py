@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A film night: Copies says who has what, the lower panes stay with the cursor and in their
+"""A film night: Copies counts who has what, the lower panes stay with the cursor and in their
 places during a download, and the grid shows a player that buffers or waits."""
 import re
 import urllib.request
@@ -19,12 +19,12 @@ def places(text: str) -> list[tuple[int, int]]:
 
 
 def who_has_what(screen: Screen, ada: Client, anton: Client, cleo: Client) -> None:
-    screen.wait(row(LONG, 'A··· 1 '), re.escape(SHORT) + '.* ··C· 1 ', r'● anton \(N\)')
+    screen.wait(row(LONG, ' ada +1 '), re.escape(SHORT) + '.* cleo +1 ', '● anton ')
     anton.do('get club "%s"' % SHORT)
-    screen.wait(re.escape(SHORT) + '.* ··CN 2 ')
+    screen.wait(re.escape(SHORT) + '.* cleo +2 ')
     cleo.stop()
-    screen.wait(re.escape(SHORT) + '.* ··cN 2 ')
-    print('ok: the initials of a row that was never selected follow its copies')
+    screen.wait('○ cleo', re.escape(SHORT) + '.* cleo +2 ')
+    print('ok: a row that was never selected counts its copies')
     ada.do('limit up 100K')
 
 
@@ -40,7 +40,7 @@ def play(screen: Screen, ada: Client, url: str) -> None:
         check(text.count('▶') > 2, 'the grid has a mark')
         check(places(text) == idle, 'a download moves no pane and no column')
         screen.keys('Down')
-        text = screen.wait(row(SHORT, ''), r'Has it +● anton \(N\) +○ cleo', '▶.* waiting')
+        text = screen.wait(row(SHORT, ''), r'Has it +● anton +○ cleo', '▶.* waiting')
         check(places(text) == idle, 'nor does the cursor')
         screen.keys('Left')
         screen.wait('Pieces Nosferatu', 'Player waits')
@@ -48,7 +48,7 @@ def play(screen: Screen, ada: Client, url: str) -> None:
         screen.wait(row(LONG, ''))
         ada.do('limit up off')
         # The film is larger than the socket buffers, so the response stays open.
-        screen.wait(row(LONG, 'AB·· 2 +✓'), '▶ Playing, playable to 100%')
+        screen.wait(row(LONG, ' 2 +✓'), '▶ Playing, playable to 100%')
     screen.wait('▶', gone=True)
     check(places(screen.wait('Has it +● ada +● you')) == idle, 'nor does its end')
 

@@ -447,7 +447,7 @@ static void files_scroll_back_when_there_is_room(void **state)
 {
     (void)state;
     stage_key(&s, 'G');
-    assert_true(stage_shows_at(&s, 80, 16, "nobody online    ▐"));
+    assert_true(stage_shows_at(&s, 80, 16, "nobody online        ▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 2);
     assert_false(stage_shows(&s, "▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);

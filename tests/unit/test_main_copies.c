@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* The members' initials in the column Copies. */
+/* The column Copies, and the members who have a file. */
 #include "config.h"
 
 #include <stdarg.h>
@@ -38,24 +38,18 @@ static void hold(struct row_file *f, uint32_t copies, const char *online,
     f->holders_off = mem_strdup(offline);
 }
 
-/* The fixture's five members, then anna, nick, and `more` whose names all begin
- * with "x". Its user alice has the third and the fourth file. */
-static void open_club(struct stage *s, enum glyph_tier tier, int more)
+/* The fixture's five members, then anna and nick. Its user alice has the third
+ * and the fourth file. */
+static void open_club(struct stage *s, enum glyph_tier tier)
 {
     struct event *members = fixture_members(), *files = fixture_files();
 
     stage_open(s, tier);
     add_member(&members->rows, mem_strdup("anna"));
     add_member(&members->rows, mem_strdup("nick"));
-    for (int i = 0; i < more; i++) {
-        add_member(&members->rows, mem_printf("x%d", i));
-    }
     hold(&files->rows.files[0], 3, "bob\ncarol", "dave");
     hold(&files->rows.files[2], 2, "anna", "");
-    hold(&files->rows.files[3], more > 0 ? 9 : 7,
-         more > 0 ? "anna\nbob\ncarol\nerin\nnick\nx0\nx1"
-                  : "anna\nbob\ncarol\nerin\nnick",
-         "dave");
+    hold(&files->rows.files[3], 7, "anna\nbob\ncarol\nerin\nnick", "dave");
     hold(&files->rows.files[4], 1, "nick", "");
     files->rows.files[1].copies = 2; /* whose, is not known yet */
     stage_post(s, members);
@@ -63,21 +57,19 @@ static void open_club(struct stage *s, enum glyph_tier tier, int more)
     main_state_choose_file(screen_ui(s->screen), "design-notes.pdf");
 }
 
-static void copies_give_each_member_a_place(void **state)
+static void copies_are_counted_and_peers_names_them(void **state)
 {
     struct stage s;
 
     (void)state;
     for (enum glyph_tier tier = 0; tier < GLYPH_TIERS; tier++) {
-        open_club(&s, tier, 0);
+        open_club(&s, tier);
         stage_assert_size(&s, "club", 120, 36);
         stage_close(&s);
     }
-    open_club(&s, GLYPH_FULL, 0);
-    assert_true(stage_shows_at(&s, 120, 36, " ·BCd··· 3 "));
-    assert_true(stage_shows_at(&s, 120, 36, " A·····Z 2 "));
-    assert_true(stage_shows_at(&s, 120, 36, " ·····N· 1 "));
-    assert_true(stage_shows_at(&s, 120, 36, "● anna (Z)"));
+    open_club(&s, GLYPH_FULL);
+    assert_true(stage_shows_at(&s, 120, 36, "Has it   ● you  ● anna"));
+    assert_false(stage_shows_at(&s, 120, 36, "anna ("));
     stage_assert_size(&s, "club", 80, 24);
     stage_assert_size(&s, "club", 200, 50);
     stage_close(&s);
@@ -89,36 +81,14 @@ static void copies_count_a_download_before_the_tracker_does(void **state)
     struct stage s;
 
     (void)state;
-    open_club(&s, GLYPH_FULL, 0);
+    open_club(&s, GLYPH_FULL);
     hold(&files->rows.files[2], 2, "bob\ncarol", "");
     stage_post(&s, files);
-    assert_true(stage_shows_at(&s, 120, 36, " ABC···· 3 "));
+    assert_true(stage_shows_at(&s, 120, 36, " 3   ✓"));
     stage_close(&s);
 }
 
-static void copies_list_only_holders_in_a_larger_group(void **state)
-{
-    struct stage s;
-
-    (void)state;
-    open_club(&s, GLYPH_FULL, 19);
-    assert_true(stage_shows_at(&s, 120, 36, " BCd       3 "));
-    assert_true(stage_shows_at(&s, 120, 36, " ABCdENX+  9 "));
-    stage_close(&s);
-}
-
-static void copies_are_only_counted_beyond_the_alphabet(void **state)
-{
-    struct stage s;
-
-    (void)state;
-    open_club(&s, GLYPH_FULL, 20);
-    assert_true(stage_shows_at(&s, 120, 36, "bob        3 "));
-    assert_false(stage_shows_at(&s, 120, 36, "anna ("));
-    stage_close(&s);
-}
-
-static void news_of_the_only_group_show_who_has_what(void **state)
+static void news_of_the_only_group_need_no_group_column(void **state)
 {
     struct event *news = event_new(EVENT_ROWS), *only = event_new(EVENT_ROWS);
     struct row_file *f;
@@ -135,10 +105,9 @@ static void news_of_the_only_group_show_who_has_what(void **state)
                            .seeders = 2,
                            .is_new = true};
     hold(f, 3, "bob\ncarol", "dave");
-    open_club(&s, GLYPH_FULL, 0);
+    open_club(&s, GLYPH_FULL);
     stage_post(&s, news);
     assert_true(stage_shows_at(&s, 120, 36, " Group "));
-    assert_false(stage_shows_at(&s, 120, 36, "·BCd···"));
 
     rows_init(&only->rows, ROWS_GROUPS);
     *(struct row_group *)rows_add(&only->rows) = (struct row_group){
@@ -146,7 +115,7 @@ static void news_of_the_only_group_show_who_has_what(void **state)
     stage_post(&s, only);
     assert_true(stage_shows_at(&s, 120, 36, "Files new to you"));
     assert_false(stage_shows_at(&s, 120, 36, " Group "));
-    assert_true(stage_shows_at(&s, 120, 36, " ·BCd··· 3 "));
+    assert_true(stage_shows_at(&s, 120, 36, "bob         3 "));
     stage_close(&s);
 }
 
@@ -156,7 +125,7 @@ static void holders_are_in_the_order_of_people(void **state)
     struct stage s;
 
     (void)state;
-    open_club(&s, GLYPH_FULL, 0);
+    open_club(&s, GLYPH_FULL);
     add_member(&members->rows, mem_strdup("Zoe"));
     add_member(&members->rows, mem_strdup("frank"));
     stage_post(&s, members);
@@ -176,13 +145,11 @@ static void peers_are_sorted_whatever_their_case(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(copies_give_each_member_a_place),
+        cmocka_unit_test(copies_are_counted_and_peers_names_them),
         cmocka_unit_test(copies_count_a_download_before_the_tracker_does),
-        cmocka_unit_test(copies_list_only_holders_in_a_larger_group),
-        cmocka_unit_test(copies_are_only_counted_beyond_the_alphabet),
         cmocka_unit_test(holders_are_in_the_order_of_people),
         cmocka_unit_test(peers_are_sorted_whatever_their_case),
-        cmocka_unit_test(news_of_the_only_group_show_who_has_what),
+        cmocka_unit_test(news_of_the_only_group_need_no_group_column),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

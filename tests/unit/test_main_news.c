@@ -18,6 +18,7 @@
 #include "tests/tui/stage.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/mem.h"
 
@@ -122,6 +123,65 @@ static void news_tells_namesakes_apart(void **state)
     stage_close(&s);
 }
 
+static void post_folder_with_own_file(struct stage *s, const char *name)
+{
+    struct event *e = namesakes(FIXTURE_NOW - 7200);
+
+    mem_set_string(&e->rows.files->name, name);
+    e->rows.files->is_directory = true;
+    e->rows.files->files = 12;
+    e->rows.files->files_own = 1;
+    e->rows.files->copies = 12;
+    stage_post(s, e);
+}
+
+static void news_names_shrink_last(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_news(&s, GLYPH_FULL);
+    post_folder_with_own_file(&s, "Week 02 - Processes");
+    for (int width = 80; width <= 200; width++) {
+        assert_true(stage_shows_at(&s, width, 24, "Week 02 - Processes/"));
+    }
+    assert_true(stage_shows(&s, " +1 "));
+    assert_true(stage_shows_at(&s, 140, 40, "1 of yours, not shared"));
+    stage_close(&s);
+}
+
+static void news_keep_the_column_that_the_user_sorts_by(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_news(&s, GLYPH_FULL);
+    post_folder_with_own_file(&s, "Week 02 - Processes and threads");
+    assert_false(stage_shows(&s, "96 KiB  film-club"));
+    tables_sort(screen_ui(s.screen), MAIN_BY_SIZE, false);
+    assert_true(stage_shows(&s, "96 KiB  film-club"));
+    stage_close(&s);
+}
+
+static void news_have_no_empty_panes(void **state)
+{
+    struct event *traffic = event_new(EVENT_ROWS),
+                 *lately = event_new(EVENT_ROWS);
+    struct stage s;
+
+    (void)state;
+    open_news(&s, GLYPH_FULL);
+    assert_true(stage_shows_at(&s, 200, 50, "Last 24 hours"));
+    rows_init(&traffic->rows, ROWS_TRAFFIC);
+    stage_post(&s, traffic);
+    assert_false(stage_shows_at(&s, 200, 50, "Last 24 hours"));
+    assert_true(stage_shows_at(&s, 200, 50, "Recent activity"));
+    rows_init(&lately->rows, ROWS_LATELY);
+    stage_post(&s, lately);
+    assert_false(stage_shows_at(&s, 200, 50, "Recent activity"));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -129,6 +189,9 @@ int main(void)
         cmocka_unit_test(news_comes_first_and_visits_no_group),
         cmocka_unit_test(news_that_come_later_move_nobody),
         cmocka_unit_test(news_tells_namesakes_apart),
+        cmocka_unit_test(news_names_shrink_last),
+        cmocka_unit_test(news_keep_the_column_that_the_user_sorts_by),
+        cmocka_unit_test(news_have_no_empty_panes),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -528,6 +528,29 @@ static void transfers_view_orders_names_naturally(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_gives_its_room_to_names(void **state)
+{
+    static const char name[] = "Lecture 03 - Scheduling (4K).mkv";
+    struct event *e = event_new(EVENT_ROWS);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, "─ Next"));
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    *(struct row_transfer *)rows_add(&e->rows) =
+        (struct row_transfer){.group = mem_strdup("dev_team"),
+                              .name = mem_strdup(name),
+                              .hash = mem_printf("%064d", 1),
+                              .state = TRANSFER_SHARING,
+                              .size = 1000,
+                              .have = 1000};
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, name));
+    assert_false(stage_shows(&s, " Next "));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -555,6 +578,7 @@ int main(void)
         cmocka_unit_test(transfers_view_opens_nothing_half),
         cmocka_unit_test(transfers_view_cuts_reasons_between_clauses),
         cmocka_unit_test(transfers_view_orders_names_naturally),
+        cmocka_unit_test(transfers_view_gives_its_room_to_names),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

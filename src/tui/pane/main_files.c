@@ -34,12 +34,13 @@ enum {
     FILES_BAR = 10,        /* columns of a bar, */
     FILES_PROGRESS = 8,    /* of the progress without one, */
     FILES_PERSON = 20,     /* of the sharer at most, */
+    FILES_GROUP = 9,       /* of a group beside long names, */
     FILES_AGED = 70,       /* of a list that has both ages and copies, */
     FILES_RATE = 6,        /* and of a rate with its arrow */
     FILES_STATE = 10,      /* columns of a state's word, */
     FILES_STATUS = 14,     /* of a rate with the time left, */
     FILES_LENT = 5,        /* that a percentage leaves empty before Status, */
-    FILES_NAME = 30,       /* and that a name keeps beside members' initials */
+    FILES_NAME = 40,       /* and of a name for which other columns go */
     FILES_MEASURED = 1000, /* rows; later ones count once they are in sight */
     FILES_COUNT = 12,      /* columns for the count after a directory */
     FILES_WARNED = 4,      /* rows of a list that has room for a warning */
@@ -394,21 +395,31 @@ static void say_automatic(const struct ui *ui, const struct main_item *item,
                                       : _("auto-download"));
 }
 
+/* How much a row's status says. */
+enum status_length {
+    LENGTH_SIGNS, /* "+20 ~1" for "20 new, 1 changed" */
+    LENGTH_SHORT, /* a rate without the time left */
+    LENGTH_FULL,
+};
+
+static enum status_length longest_status(const struct ui *ui, int look)
+{
+    if (ui->main->t.layout < LAYOUT_NARROW) {
+        return LENGTH_SIGNS;
+    }
+    return look > 0 ? LENGTH_FULL : LENGTH_SHORT;
+}
+
 /* Words are for what is not as it should be, and for who hears the screen. */
 static void say_now(const struct ui *ui, const struct main_item *item,
-                    bool wide, struct phrase *p)
+                    enum status_length length, struct phrase *p)
 {
+    const bool wide = length == LENGTH_FULL;
     enum transfer_state state = main_item_state(item);
     const struct row_transfer *t = item->transfer;
     char text[WORDING_SENTENCE];
 
-    /* An update's counts in words would leave a narrow list no room for names.
-     */
-    version_summary(item,
-                    ui->main->t.layout < LAYOUT_NARROW ||
-                        (!wide && version_has_update(item) &&
-                         item->file->update_removes > 0),
-                    text, sizeof(text));
+    version_summary(item, length == LENGTH_SIGNS, text, sizeof(text));
     if (is_away(item)) {
         phrase_add(p, ROLE_WARNING, "%s", _("missing"));
     } else if (text[0] != '\0') {
@@ -449,14 +460,15 @@ static void draw_copies(const struct spot *s)
 static void draw_now(const struct spot *s)
 {
     const struct main_item *item = item_at(s);
+    enum status_length length = longest_status(s->ui, s->look);
     struct phrase p = {0};
     char size[UNITS_TEXT];
     int lent = 0;
 
-    say_now(s->ui, item, s->look > 0, &p);
-    if (p.width > s->width && s->look > 0) {
+    say_now(s->ui, item, length, &p);
+    while (p.width > s->width && length > LENGTH_SIGNS) {
         p = (struct phrase){0};
-        say_now(s->ui, item, false, &p);
+        say_now(s->ui, item, --length, &p);
     }
     if (p.width > s->width && s->width < FILES_STATE && !s->right) {
         lent = MIN(p.width - s->width, FILES_LENT);
@@ -480,7 +492,7 @@ static const struct column columns[COLUMNS_MAX] = {
     {"time", .look = {{0, 7, true}, {0, 8, true}}, draw_age, N_("Age"),
      .goes = 1},
     {"publisher", .look = {{0, 0}, {2, 6}}, draw_person, N_("Author")},
-    {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
+    {"copies", .look = {{1, 0, true}, {2, 0, true}}, draw_copies, N_("Copies"),
      .goes = 3},
     {"have", .look = {{2, FILES_PROGRESS}, {2, FILES_BAR + 5}}, draw_here,
      N_("Progress")},
@@ -507,7 +519,7 @@ static const struct column mixed_columns[COLUMNS_MAX] = {
     {"time", .look = {{0, 0}, {0, 8, true}}, draw_age, N_("Age")},
     {"publisher", .look = {{0, 0}, {2, 6}}, draw_person, N_("Author")},
     {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
-    {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
+    {"copies", .look = {{1, 0, true}, {2, 0, true}}, draw_copies, N_("Copies"),
      .goes = 1},
     {"have", .look = {{1, FILES_PROGRESS}, {2, FILES_PROGRESS}}, draw_here,
      N_("Progress")},
@@ -546,8 +558,9 @@ static const struct column photo_columns[COLUMNS_MAX] = {
 /* A transfer's rate or state gets no room of its own, or the columns would move
  * when it begins and ends. draw_now() makes it fit. */
 static int measure_status(const struct ui *ui, const struct main_item *item,
-                          bool wide)
+                          enum status_length length)
 {
+    const bool wide = length == LENGTH_FULL;
     const enum transfer_state state = main_item_state(item);
     const bool is_settled = state == TRANSFER_NONE ||
                             state == TRANSFER_SHARING ||
@@ -556,7 +569,7 @@ static int measure_status(const struct ui *ui, const struct main_item *item,
     const bool can_fit = ui->main->t.layout >= LAYOUT_NARROW && !is_heard(ui);
     struct phrase p = {0};
 
-    say_now(ui, item, wide, &p);
+    say_now(ui, item, length, &p);
     if (is_passing && can_fit &&
         p.width <= (wide ? FILES_STATUS + 2 : FILES_RATE + FILES_LENT)) {
         p = (struct phrase){0};
@@ -570,16 +583,19 @@ static void measure_row(const struct ui *ui, const struct main_item *item,
 {
     char label[DIRECTORY_LABEL];
     const int name = cell_width(directory_label(ui, item, label)) +
-                     main_item_is_folder(item) +
-                     (item->directory != NULL ? FILES_COUNT : 0);
-    const int copies = main_copies_number_width(ui, item);
-    const int status = measure_status(ui, item, w->look > 0);
+                     main_item_is_folder(item);
+    const int counted = name + (item->directory != NULL ? FILES_COUNT : 0);
+    const int copies = main_copies_width(ui, item);
+    const int status = measure_status(ui, item, longest_status(ui, w->look));
+    const int signs = measure_status(ui, item, LENGTH_SIGNS);
 
     w->name = MAX(w->name, name);
+    w->counted_name = MAX(w->counted_name, counted);
     w->has_paths |= item->is_nested && item->within != NULL;
     w->person = MAX(w->person, person_width(item->file));
     w->copies = MAX(w->copies, copies);
     w->status = MAX(w->status, status);
+    w->status_signs = MAX(w->status_signs, signs);
 }
 
 /* `lines` rows are in sight. */
@@ -669,47 +685,6 @@ static void shrink_for_names(struct fitting *f, int status)
     }
 }
 
-/* In a narrow list the initials follow a size, and would read as its unit.
- * Copies ends in a blank or a sign, so the next column can spare a blank. */
-static void set_initials_apart(struct fitting *f)
-{
-    for (struct column *a = f->all; a->key != NULL; a++) {
-        if (strcmp(a->key, "copies") == 0 && a[1].look[0].gap > 1) {
-            a[0].look[0].gap++;
-            if (spare_room(f) < 0) {
-                a[1].look[0].gap--;
-            }
-        }
-    }
-}
-
-/* Widen Copies for the members' initials, unless that leaves the names too
- * little room. Returns whether it did. */
-static bool fit_initials(const struct ui *ui, struct fitting *f)
-{
-    const int width = main_copies_initials_width(ui);
-    struct column all[COLUMNS_MAX];
-    struct columns k = *f->k;
-    struct fitting trial = {&k, all, f->room, MIN(f->names, FILES_NAME)};
-
-    if (ui->main->widths.copies == 0 || width <= width_of(f, "copies")) {
-        return false;
-    }
-    memcpy(all, f->all, sizeof(all));
-    k.all = all;
-    resize(&trial, "copies", width);
-    shrink_for_names(&trial, ui->main->widths.status);
-    if (k.look > 0) {
-        resize(&trial, "time", 0);
-    }
-    if (spare_room(&trial) < 0) {
-        return false;
-    }
-    resize(f, "copies", width);
-    set_initials_apart(f);
-    return true;
-}
-
 static void fit_contents(const struct main_widths *w, struct fitting *f)
 {
     resize(f, "state", MAX(width_of(f, "state"), w->status));
@@ -719,23 +694,57 @@ static void fit_contents(const struct main_widths *w, struct fitting *f)
     }
 }
 
-/* Results in different directories may differ only in the middle. */
-static void yield_to_paths(struct fitting *f)
+/* Remove a column if the names are cut, unless the user has sorted by it. */
+static void drop(const struct ui *ui, struct fitting *f, const char *key,
+                 enum main_sort sort)
 {
-    static const char *const keys[] = {"time", "publisher", "copies", "size"};
+    const struct tables *v = &ui->main->t;
+    const bool is_wanted = v->was_sorted && v->sort == (int)sort;
 
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (spare_room(f) < 0) {
-            resize(f, keys[i], 0);
-        }
+    if (spare_room(f) < 0 && !is_wanted) {
+        resize(f, key, 0);
     }
+}
+
+static void drop_copies(struct fitting *f)
+{
+    if (spare_room(f) < 0) {
+        resize(f, "copies", 0);
+    }
+}
+
+/* Names shrink last. One endless name must not empty a wide list, but results
+ * in different directories may differ only in the middle. */
+static void yield_to_names(const struct ui *ui, struct fitting *f)
+{
+    const struct main_widths *w = &ui->main->widths;
+    const bool shows_paths = tables_filtered(ui) != NULL && w->has_paths;
+    const int least_status = MAX(FILES_RATE, w->status_signs);
+    const bool has_words = w->status > least_status;
+    struct fitting needed = *f;
+    int numbers;
+
+    needed.names = shows_paths ? w->name : MIN(w->name, FILES_NAME);
+    needed.names = MAX(needed.names, f->k->least);
+    drop(ui, &needed, "time", MAIN_BY_AGE);
+    shrink(&needed, "have", FILES_PROGRESS);
+    shrink(&needed, "group", FILES_GROUP);
+    drop(ui, &needed, "publisher", MAIN_BY_PERSON);
+    /* A status keeps its words if that costs only the sizes and the copies. */
+    numbers = width_of(f, "size") + width_of(f, "copies");
+    if (has_words && spare_room(&needed) + numbers >= 0) {
+        drop(ui, &needed, "size", MAIN_BY_SIZE);
+        drop_copies(&needed);
+    }
+    shrink(&needed, "state", least_status);
+    drop_copies(&needed);
+    drop(ui, &needed, "size", MAIN_BY_SIZE);
 }
 
 /* Only a list with titles has room to give and take. */
 static void share_room(const struct ui *ui, struct fitting *f)
 {
     const struct main_widths *w = &ui->main->widths;
-    bool has_initials;
 
     if (w->copies > 0) {
         resize(f, "copies", MAX(w->copies, cell_width(_("Copies"))));
@@ -743,16 +752,12 @@ static void share_room(const struct ui *ui, struct fitting *f)
     if (w->copies > 0 && f->k->look == 0 && f->room + 1 < FILES_AGED) {
         resize(f, "time", 0); /* names need the room */
     }
-    if (tables_filtered(ui) != NULL && w->has_paths) {
-        yield_to_paths(f);
-    }
-    has_initials = width_of(f, "copies") > 0 && fit_initials(ui, f);
     shrink_for_names(f, w->status);
-    if (f->k->look > 0 && spare_room(f) < 0 &&
-        (has_initials || spare_room(f) + width_of(f, "time") >= 0)) {
-        resize(f, "time", 0);
+    if (f->k->look > 0 && spare_room(f) + width_of(f, "time") >= 0) {
+        drop(ui, f, "time", MAIN_BY_AGE);
     }
-    grow(f, "state", FILES_STATE);
+    yield_to_names(ui, f);
+    grow(f, "state", MAX(FILES_STATE, w->status));
     grow(f, "have", FILES_BAR + 5);
 }
 
@@ -956,7 +961,7 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
     lines = tables_scroll(ui, pane, &rows);
     measure_list(ui, all, k.look, lines);
     memcpy(fitted, all, sizeof(fitted));
-    fitting.names = MAX(ui->main->widths.name, k.least);
+    fitting.names = MAX(ui->main->widths.counted_name, k.least);
     fit_contents(&ui->main->widths, &fitting);
     if (top > 0) {
         share_room(ui, &fitting);

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "tui/pane/main.h"
-#include "tui/pane/main_copies.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -276,7 +275,6 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
 
     phrase_add(&label, is_online(m) ? ROLE_TEXT : ROLE_FRAME, "%s",
                name != NULL ? name : "");
-    main_copies_say_initial(ui, m->user, &label);
     /* The rates of the shown transfer stand among its peers. */
     if ((up || m->rate_down > 0) && (peer == NULL || !peer->is_connected)) {
         phrase_sign(&p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);

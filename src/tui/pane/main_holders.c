@@ -59,12 +59,11 @@ static bool has_all(const struct ui *ui, const struct main_item *row,
     size_t slot = 0;
 
     if (row->directory == NULL) {
-        return main_copies_of(ui, row, user) != MEMBER_COPY_NONE;
+        return main_copies_has(ui, row, user);
     }
     do {
         item = next_below(ui, row, &slot);
-    } while (item != NULL &&
-             main_copies_of(ui, item, user) != MEMBER_COPY_NONE);
+    } while (item != NULL && main_copies_has(ui, item, user));
     return item == NULL;
 }
 
@@ -139,7 +138,6 @@ static int draw_standing(const struct ui *ui, const struct main_item *item,
                    : standing == IS_BEHIND && item->file->own_holders != NULL
                        ? _("this computer")
                        : _("you"));
-        main_copies_say_initial(ui, m->user, &p);
         if (standing == IS_OFF && m->seen > 0) {
             age_note(ui, c, m->seen);
         }

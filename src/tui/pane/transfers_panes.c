@@ -287,14 +287,16 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
     struct canvas story = canvas_inside(c, c->width - 1 - width, y, width, 1);
     int end = c->width - width - (tight ? 2 : 3);
     char *name = itemname_shown(ui, t->group, t->name);
+    /* A long name takes the room of its row's group, and then of the size. */
+    const int name_end = x + 2 + cell_width(name);
     char size[UNITS_TEXT];
 
-    if (v->layout >= LAYOUT_FULL) {
+    if (v->layout >= LAYOUT_FULL && name_end <= end - TRANSFERS_SIZE) {
         draw_right(c, end, y, TRANSFERS_SIZE, ROLE_TEXT,
                    units_size(t->size, size));
         end -= TRANSFERS_SIZE;
     }
-    if (v->wide) {
+    if (v->wide && name_end <= end - TRANSFERS_GROUP) {
         end -= TRANSFERS_GROUP;
         draw_name(c, end + 2, y, TRANSFERS_GROUP - 2, ROLE_FRAME,
                   model_group_title(&ui->model, t->group));

@@ -64,7 +64,6 @@ static const struct {
         "transferred"),
      {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_NONE, GLYPH_UNAVAILABLE}},
     {N_("Play"), N_("%s where a player reads"), {GLYPH_PLAY}},
-    {N_("Copies"), .text = N_("initials of who has it; lower case: offline")},
     {N_("File"),
      N_("%s new, %s downloaded, %s not downloaded, %s downloading, %s "
         "uploading, ! needs you"),

@@ -79,7 +79,9 @@ struct main_widths {
     int look;
     size_t rows;
     int name, person, copies, status;
-    bool has_paths; /* some row lies in a served directory */
+    int counted_name; /* with a directory's number of files */
+    int status_signs; /* of the shortest form of the status */
+    bool has_paths;   /* some row lies in a served directory */
 };
 
 /* The item whose files are listed in place of the group's (folder.h). */

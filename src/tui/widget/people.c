@@ -3,7 +3,6 @@
 
 #include "tui/widget/people.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -68,18 +67,14 @@ static const struct row_member *next_member(const struct rows *members,
     return next;
 }
 
-/* The first letter of the name that no member has, nor any of the first
- * `participants`; or else such a letter of the alphabet. */
-static char free_initial(const struct people *p, const char *name,
-                         int participants)
+/* The first letter of the name that no participant has; or else such a letter
+ * of the alphabet. */
+static char free_initial(const struct people *p, const char *name)
 {
     char letters[2 * PEOPLE_NAME];
     bool is_taken[UINT8_MAX + 1] = {false};
 
-    for (int i = 0; i < PEOPLE_LETTERS; i++) {
-        is_taken['a' + i] = p->letters[i][0] != '\0';
-    }
-    for (int i = 0; i < participants; i++) {
+    for (int i = 0; i < p->count; i++) {
         is_taken[(uint8_t)p->all[i].initial] = true;
     }
     snprintf(letters, sizeof letters, "%.*szyxwvutsrqponmlkjihgfedcba",
@@ -94,44 +89,10 @@ static char free_initial(const struct people *p, const char *name,
     return '+';
 }
 
-char people_member_initial(const struct people *p, const char *name)
-{
-    for (int i = 0; name != NULL && name[0] != '\0' && i < PEOPLE_LETTERS;
-         i++) {
-        if (strncmp(p->letters[i], name, PEOPLE_NAME - 1) == 0) {
-            return (char)('a' + i);
-        }
-    }
-    return '\0';
-}
-
-/* With `only_first`, only to members who can have their name's first letter. */
-static void deal_letters(struct people *p, const struct rows *members,
-                         bool only_first)
-{
-    const struct row_member *m = NULL;
-
-    while ((m = next_member(members, m)) != NULL) {
-        const char letter = free_initial(p, m->user, 0);
-
-        if (letter != '+' && people_member_initial(p, m->user) == '\0' &&
-            (!only_first || letter == tolower((uint8_t)m->user[0]))) {
-            snprintf(p->letters[letter - 'a'], PEOPLE_NAME, "%s", m->user);
-            p->letter_count++;
-        }
-    }
-}
-
 void people_set_members(struct people *p, const struct rows *members)
 {
     const struct row_member *m = NULL;
 
-    memset(p->letters, 0, sizeof p->letters);
-    p->letter_count = 0;
-    if (members->count <= PEOPLE_LETTERS) {
-        deal_letters(p, members, true);
-        deal_letters(p, members, false);
-    }
     memset(p->members, 0, sizeof p->members);
     for (int i = 0; i < THEME_PERSON_HUES; i++) {
         int n = 0;
@@ -206,10 +167,7 @@ const struct participant *people_add(struct people *p, const char *name)
         one->hue = free_hue(p, one->name);
     }
     if (one != NULL && one->initial == '\0') {
-        one->initial = people_member_initial(p, one->name);
-    }
-    if (one != NULL && one->initial == '\0') {
-        one->initial = free_initial(p, one->name, p->count);
+        one->initial = free_initial(p, one->name);
     }
     return one;
 }

@@ -6,8 +6,8 @@
  * keeps the same colour in every view and on every computer. Anybody else gets
  * a colour that is still free within the transfer, if there is one.
  *
- * Initials are dealt in the same order, if the alphabet has one for every
- * member. A member whose first letter is taken gets a later one of the name.
+ * The grid shows initials where it cannot use colours. A participant whose
+ * first letter is taken gets a later one of the name.
  */
 #ifndef P2P_TUI_PEOPLE_H
 #define P2P_TUI_PEOPLE_H
@@ -24,7 +24,6 @@ struct rows;
 enum {
     PEOPLE_MAX = 200, /* further ones count as unknown senders */
     PEOPLE_NAME = 65, /* bytes of a name, with its NUL */
-    PEOPLE_LETTERS = 26,
 };
 
 struct participant {
@@ -45,17 +44,10 @@ struct people {
     uint8_t of_source[UINT8_MAX + 1];
     /* The member who owns each hue; "" if the hue is free. */
     char members[THEME_PERSON_HUES][PEOPLE_NAME];
-    /* The member who owns each letter from 'a' on, likewise; and their number.
-     */
-    char letters[PEOPLE_LETTERS][PEOPLE_NAME];
-    int letter_count;
 };
 
-/* Reserve colours and initials for the members in `members` (ROWS_MEMBERS). */
+/* Reserve colours for the members in `members` (ROWS_MEMBERS). */
 void people_set_members(struct people *p, const struct rows *members);
-
-/* The initial that is reserved for a member, a-z; or '\0'. */
-char people_member_initial(const struct people *p, const char *name);
 
 /* Rebuild the participants from the senders in `pieces` (may be NULL) and the
  * connected `peers`, sorted by name. */

@@ -12,8 +12,9 @@ struct group;
 
 enum {
     KEEPERS_MAX = 50, /* names for a file, online and offline each */
-    /* In a group with more files or members, only the selected file is asked
-     * for: the answer would be large, and a screen has no more initials. */
+    /* A served directory's row needs the names for all of its files. In a group
+     * with more files or members that answer would be large, so only the
+     * selected file is asked for. */
     KEEPERS_FILES = 1000,
     KEEPERS_MEMBERS = 26,
 };
