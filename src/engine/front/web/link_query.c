@@ -5,9 +5,12 @@
 
 #include <string.h>
 
+#include "engine/front/web/webpage.h"
+#include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
 #include "wire/httpfield.h"
 #include "wire/httpreq.h"
+#include "wire/manifest.h"
 
 /* A folder's plain ?zip is whole or refused: a script sees no page that could
  * tell it what is missing. Its lists are whole too, or a mirror would delete
@@ -27,4 +30,22 @@ void link_query_read(const struct httpreq *r, struct webroute *route)
         route->omits_changed =
             route->wants_view || (is_folder && is_for_browser);
     }
+}
+
+bool link_query_is_for_gallery(const struct httpreq *r,
+                               const struct webroute *route,
+                               const struct webpath *file)
+{
+    const struct manifest *m = route->items[0]->manifest;
+    const char *path = m->files[file->first].path;
+    const struct webpage_entry e = {.name = path, .type = webpath_type(path)};
+    /* A link to one file must not name its neighbours. */
+    const bool covers_folder = m->is_directory
+                                   ? file->length > strlen(route->top)
+                                   : route->is_of_group;
+
+    if (route->wants_view) {
+        return covers_folder && webpage_has_tile(&e);
+    }
+    return strcmp(r->query, "thumb") == 0 || strcmp(r->query, "screen") == 0;
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/link_cover.h"
 #include "engine/front/web/link_query.h"
 #include "engine/front/web/playback.h"
 #include "engine/front/web/thumbchild.h"
@@ -47,8 +48,6 @@ enum {
     /* A look may find changes that the route did not know. The copy is then
      * checked, so the third route knows them all. */
     ZIP_ATTEMPTS = 3,
-    /* Pictures that are tried for a folder's cover; each may be a download. */
-    COVER_ATTEMPTS = 16,
 };
 _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
 
@@ -84,9 +83,8 @@ struct webbody {
 
     bool is_scaling; /* the file goes to `thumb`, not to the guest */
     struct webthumb *thumb;
-    struct buf scaled;         /* what is left to send in place of the file */
-    struct webpath cover_rest; /* a folder's files after the tried ones */
-    unsigned covers_tried;     /* 0: the request is not for a cover */
+    struct buf scaled;       /* what is left to send in place of the file */
+    struct link_cover cover; /* of a folder; none is tried for a file */
 
     struct zip *zip;
     struct webzip *layout;
@@ -786,7 +784,7 @@ static void end_scaling(struct webbody *b, int code, uint32_t taken)
         fail(b, WEBPAGE_PAUSED);
     } else if (code == 0) {
         send_scaled(b);
-    } else if (code == P2P_EINVAL && b->covers_tried > 0) {
+    } else if (code == P2P_EINVAL && b->cover.tried > 0) {
         close_item(b);
         buf_clear(&b->fields);
         try_next_cover(b);
@@ -816,7 +814,7 @@ static void pump_scaling(struct webbody *b)
                 .file = &b->route->items[0]->manifest->files[b->file],
                 .source = b->source,
                 .is_tile = asks_for(b, "thumb"),
-                .must_be_whole = b->covers_tried > 0,
+                .must_be_whole = b->cover.tried > 0,
                 .on_ready = pump,
                 .arg = b});
     }
@@ -858,35 +856,21 @@ static void start_scaling(struct webbody *b, const struct webpath *p)
 
 static void try_next_cover(struct webbody *b)
 {
-    struct webpath p = b->cover_rest;
+    struct webpath p;
 
-    if (!thumbchild_works() || b->covers_tried == COVER_ATTEMPTS ||
-        !webpath_find_cover(b->route->items[0]->manifest, b->route->changed[0],
-                            &p)) {
+    if (thumbchild_works() && link_cover_next(&b->cover, b->route, &p)) {
+        start_scaling(b, &p);
+    } else {
         send_blank(b, WEBPAGE_NO_FILE);
-        return;
     }
-    b->covers_tried++;
-    b->cover_rest.count -= p.first + 1 - b->cover_rest.first;
-    b->cover_rest.first = p.first + 1;
-    start_scaling(b, &p);
 }
 
-/* False: the request is for the file itself. */
-static bool send_for_gallery(struct webbody *b, const struct webpath *p)
+static void send_for_gallery(struct webbody *b, const struct webpath *p)
 {
     const struct webroute *r = b->route;
-    const struct manifest *m = r->items[0]->manifest;
-    const char *path = m->files[p->first].path;
+    const char *path = r->items[0]->manifest->files[p->first].path;
     const struct webpage_entry e = {.name = path, .type = webpath_type(path)};
-    /* A link to one file must not name its neighbours. */
-    bool covers_folder =
-        m->is_directory ? p->length > strlen(r->top) : r->is_of_group;
 
-    if (r->wants_view ? !covers_folder || !webpage_has_tile(&e)
-                      : !asks_for(b, "thumb") && !asks_for(b, "screen")) {
-        return false;
-    }
     if (r->wants_view && is_paused(b, SPEED_UP)) {
         send_viewer(b, p->first, (struct webviewer){.is_paused = true});
     } else if (webpage_kind(&e) == WEBPAGE_JPEG && thumbchild_works()) {
@@ -897,7 +881,6 @@ static bool send_for_gallery(struct webbody *b, const struct webpath *p)
     } else {
         send_blank(b, WEBPAGE_NO_FILE);
     }
-    return true;
 }
 
 /* ---- Requests ----------------------------------------------------------- */
@@ -931,11 +914,13 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     } else if (!webpath_find(r->items[0]->manifest, r->top, r->rest, &p)) {
         send_empty_folder(b);
     } else if (p.is_folder && asks_for(b, "thumb")) {
-        b->cover_rest = p;
+        b->cover.rest = p;
         try_next_cover(b);
     } else if (p.is_folder) {
         send_folder(b, &p);
-    } else if (!send_for_gallery(b, &p)) {
+    } else if (link_query_is_for_gallery(b->request, r, &p)) {
+        send_for_gallery(b, &p);
+    } else {
         send_file(b, &p);
     }
 }
