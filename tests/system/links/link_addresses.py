@@ -79,6 +79,23 @@ def invitation(laptop: Laptop) -> None:
     laptop.client.do('host stop')
 
 
+def restless_address(laptop: Laptop) -> None:
+    def is_recorded() -> bool:
+        return any(laptop.router.address + ':' in row['text']
+                   for row in client.do('history ' + client.name))
+
+    client = laptop.client
+    client.do('move_group %s %s' % (client.name, client.do('host start')['line']))
+    for number in range(101, 109):
+        laptop.set_public_address('11.78.0.%d' % number)
+        wait_for(lambda: laptop.router.address in client.do('host')['addresses'], 'a new address')
+    check(laptop.router.address in client.do('invite ' + client.name)['line'] and not is_recorded(),
+          'an invitation has the eighth new address, while the history waits')
+    laptop.tick(1800)
+    wait_for(is_recorded, 'the history to get it half an hour later')
+    client.do('host stop')
+
+
 def ipv6(laptop: Laptop) -> None:
     def set_address(address: str, preferred: str) -> None:
         laptop.host.ip('addr', 'replace', address + '/64', 'dev', 'eth0', 'nodad', 'mngtmpaddr',
@@ -128,7 +145,7 @@ def main() -> None:
     with netlab.Net() as net, Lab(host=net.host('tracker').without_ipv6()) as lab:
         preloads = [preload(lab, name) for name in ('clockshift', 'quickrenew')]
         # The last one changes a setting that all share.
-        for story in link_meanwhile, invitation, ipv6, forward_by_hand:
+        for story in link_meanwhile, invitation, restless_address, ipv6, forward_by_hand:
             laptop = Laptop(net, lab, 'pmp', preloads)
             story(laptop)
             laptop.client.stop()
