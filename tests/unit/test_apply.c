@@ -55,6 +55,37 @@ static bool lacks_exchange;
 static int renames;        /* that were tried */
 static int failing_rename; /* this one fails, as on a full disk */
 
+/* The paths that must exist after every rename and unlink. */
+static char *lasting[ENTRIES];
+static size_t lasting_count;
+static bool follows_links;
+static char vanished[TEXT]; /* one that did not */
+
+static int check_lasting(long result)
+{
+    const int number = errno;
+    const int flags = follows_links ? 0 : AT_SYMLINK_NOFOLLOW;
+    struct stat status;
+
+    for (size_t i = 0; i < lasting_count; i++) {
+        if (fstatat(AT_FDCWD, lasting[i], &status, flags) < 0) {
+            snprintf(vanished, sizeof vanished, "%s", lasting[i]);
+        }
+    }
+    errno = number;
+    return (int)result;
+}
+
+int unlinkat(int dir, const char *path, int flags)
+{
+    return check_lasting(syscall(SYS_unlinkat, dir, path, flags));
+}
+
+int renameat(int from_dir, const char *from, int to_dir, const char *to)
+{
+    return check_lasting(syscall(SYS_renameat2, from_dir, from, to_dir, to, 0));
+}
+
 int renameat2(int from_dir, const char *from, int to_dir, const char *to,
               unsigned flags)
 {
@@ -67,7 +98,8 @@ int renameat2(int from_dir, const char *from, int to_dir, const char *to,
         return -1;
     }
     renames_left -= renames_left > 0;
-    return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
+    return check_lasting(
+        syscall(SYS_renameat2, from_dir, from, to_dir, to, flags));
 }
 
 static const char *at(const char *path)
@@ -515,6 +547,114 @@ static void move_and_swap_take_one_rename(void **unused)
     assert_tree("a=2 b=1 e/f=3");
 }
 
+/* Returns '/' if the tree has a directory at `path`, '@' for a link, 'f' for a
+ * file, or else 0. */
+static int type_in(const char *tree, const char *path)
+{
+    const size_t length = strlen(path);
+
+    for (const char *entry = tree; *entry != '\0';) {
+        const char *rest = entry + length;
+
+        if (strncmp(entry, path, length) == 0 && *rest == '/') {
+            return '/';
+        }
+        if (strncmp(entry, path, length) == 0 && *rest == '=') {
+            return rest[1] == '/' || rest[1] == '@' ? rest[1] : 'f';
+        }
+        entry += strcspn(entry, " ");
+        entry += *entry == ' ';
+    }
+    return 0;
+}
+
+/* Watch the paths that have the same type in both trees. */
+static void begin_watch(const char *old, const char *new)
+{
+    const char *entry = old;
+
+    for (const char *end = old; *end != '\0'; end++) {
+        entry = *end == ' ' ? end + 1 : entry;
+        if ((*end == '/' || *end == '=') && end <= strchr(entry, '=')) {
+            char *path = mem_strndup(entry, (size_t)(end - entry));
+
+            if (type_in(new, path) != 0 &&
+                type_in(new, path) == type_in(old, path)) {
+                assert_true(lasting_count < ENTRIES);
+                lasting[lasting_count++] = mem_printf("%s/top/%s", home, path);
+            }
+            free(path);
+        }
+    }
+    vanished[0] = '\0';
+}
+
+static void end_watch(void)
+{
+    while (lasting_count > 0) {
+        free(lasting[--lasting_count]);
+    }
+    assert_string_equal(vanished, "");
+}
+
+static void update_under_watch(const char *old, const char *new)
+{
+    download(old);
+    begin_watch(old, new);
+    assert_int_equal(update(new, FOLLOWS), 0);
+    end_watch();
+}
+
+static void changed_link_always_has_a_target(void **unused)
+{
+    (void)unused;
+    lacks_exchange = true;
+    follows_links = true;
+    update_under_watch("a=@r/1 r/1/x=1", "a=@r/2 r/2/x=2");
+    assert_tree("a=@r/2 r/2/x=2");
+    assert_string_equal(trash_tree(), "/top/a /top/r/1/x");
+    update_under_watch("a=@b b=1", "a=@c c=/ d=2");
+    assert_tree("a=@c c=/ d=2");
+    follows_links = false;
+}
+
+static void changed_link_of_the_user_stays(void **unused)
+{
+    (void)unused;
+    set_day(0);
+    download("a=@b b=1 c=2");
+    assert_int_equal(unlink(at("top/a")) | symlink("mine", at("top/a")), 0);
+    assert_int_equal(update("a=@c b=1 c=2", FOLLOWS), 0);
+    assert_tree("a" KEPT "=@mine a=@c b=1 c=2");
+}
+
+static void shifted_names_are_never_free(void **unused)
+{
+    static const struct {
+        const char *new;
+        size_t built;
+    } shifts[] = {{"a=4 b=1 c=2 d=3", 1},
+                  {"a=2 b=3 c=4", 1},
+                  {"b=1 c=2", 0},
+                  {"a=3 b=1 c=2", 1}};
+
+    (void)unused;
+    for (size_t i = 0; i < sizeof shifts / sizeof *shifts; i++) {
+        update_under_watch("a=1 b=2 c=3", shifts[i].new);
+        assert_tree(shifts[i].new);
+        assert_int_equal(built_count, shifts[i].built);
+        for (int cut = 0; cut < 8; cut++) {
+            download("a=1 b=2 c=3");
+            renames_left = cut;
+            (void)update(shifts[i].new, FOLLOWS);
+            renames_left = -1;
+            plan_resume_all(db);
+            assert_tree(shifts[i].new);
+            item_base_drop(db, held);
+        }
+    }
+}
+
 static void rule_5_changed_files_stay(void **unused)
 {
     (void)unused;
@@ -669,8 +809,10 @@ static void update_of_random_trees(void **unused)
         assert_tree(old);
         next = record_of(new);
         d = diff_new(held->manifest, next->manifest);
+        begin_watch(lacks_exchange ? "" : old, new);
         renames_left = is_cut ? rand_r(&seed) % 10 : -1;
         if (update(new, 0) == 0) {
+            end_watch();
             assert_int_equal(built_count,
                              d->files[DIFF_NEW] + d->files[DIFF_CHANGED]);
         } else {
@@ -678,6 +820,7 @@ static void update_of_random_trees(void **unused)
             plan_resume_all(db);
             renames_left = -1;
             plan_resume_all(db);
+            end_watch();
             assert_tree(new);
             removal_delete_scratch(at(STAGING));
             assert_int_equal(update(skips ? newer : new, FOLLOWS), 0);
@@ -711,6 +854,9 @@ int main(void)
         TEST(old_file_keeps_its_proof_after_a_failed_undo),
         TEST(failed_plan_does_not_grow),
         TEST(move_and_swap_take_one_rename),
+        TEST(changed_link_always_has_a_target),
+        TEST(changed_link_of_the_user_stays),
+        TEST(shifted_names_are_never_free),
         TEST(rule_8_nothing_through_a_link),
         TEST(update_sets_dates_and_modes),
         TEST(update_between_file_and_folder),

@@ -90,18 +90,18 @@ def update(must_copy):
         source, copy = lab.path('album'), os.path.join(victim.home, 'album')
         share, download = 'upload_file %s lab 16K' % source, 'download_file lab album ' + copy
         old = write_version(source, dict(same=1, changed=2, left=3, right=4, gone=5, file=6,
-                                         edited=7, **{'dir/a': 8, 'dir/b': 9}))
+                                         edited=7, log=16, log1=17, **{'dir/a': 8, 'dir/b': 9}))
         giver.do(share)
         victim.do(download)
         victim.stop()
         mine = crashlib.read(make_file(copy + '/edited', 500, 'mine'))
         new = write_version(source, dict(same=1, changed=12, left=4, right=3, dir=13, edited=14,
-                                         moved=8, **{'file/c': 15}))
+                                         moved=8, log=18, log1=16, log2=17, **{'file/c': 15}))
         giver.do(share)
         if must_copy:
             victim.prefix = killat(lab) + ['KILLAT_EXDEV=1']
         trace = record(lab, victim, lambda: victim.do(download))
-        staying = {'same'} if must_copy else {'same', 'changed'}
+        staying = {'same'} if must_copy else {'same', 'changed', 'log', 'log1'}
         random = crashlib.seeded()
         for cut in range(len(trace.events) + 1):
             for loss in tracelib.LOSSES:

@@ -15,6 +15,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/extras.h"
 #include "engine/local/disk/open_writers.h"
 #include "util/fd.h"
 
@@ -167,6 +168,14 @@ static int delete_unchanged(struct move_path old, const struct stat *before)
     return unlinkat(old.dir, old.path, 0);
 }
 
+/* Choose the name for a temporary file in `dir`, and free it. Another user may
+ * be updating the same folder. */
+static void prepare_temporary(int dir, char name[NAME_MAX])
+{
+    snprintf(name, NAME_MAX, EXCLUSION_MOVE "-%lu", (unsigned long)geteuid());
+    (void)unlinkat(dir, name, 0); /* left by a crash */
+}
+
 int move_break_link(struct move_path path)
 {
     char temporary[NAME_MAX];
@@ -181,12 +190,34 @@ int move_break_link(struct move_path path)
     if (path.dir < 0) {
         return -1;
     }
-    /* Another user may be updating the same folder. */
-    snprintf(temporary, sizeof temporary, EXCLUSION_MOVE "-%lu",
-             (unsigned long)geteuid());
-    (void)unlinkat(path.dir, temporary, 0); /* left by a crash */
+    prepare_temporary(path.dir, temporary);
     rv = copy_file(path, path.dir, temporary, &status);
     rv = rv == 0 ? check_unchanged(path, &status) : rv;
+    rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
+    if (rv < 0) {
+        number = errno;
+        (void)unlinkat(path.dir, temporary, 0);
+        errno = number;
+    }
+    fd_close(path.dir);
+    return rv;
+}
+
+int move_retarget_link(struct move_path path, const char *old, const char *new)
+{
+    char temporary[NAME_MAX];
+    int rv, number;
+
+    path = open_parent(path, false);
+    if (path.dir < 0) {
+        return -1;
+    }
+    prepare_temporary(path.dir, temporary);
+    rv = symlinkat(new, path.dir, temporary);
+    if (rv == 0 && !extras_is_link(path.dir, path.path, old)) {
+        errno = EEXIST;
+        rv = -1;
+    }
     rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
     if (rv < 0) {
         number = errno;

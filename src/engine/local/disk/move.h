@@ -29,6 +29,10 @@ int move_copy(struct move_path from, struct move_path to);
  * attributes does not affect the other links. Anything else is left alone. */
 int move_break_link(struct move_path path);
 
+/* Change the text of a symbolic link from `old` to `new`, by one rename. Fails
+ * with EEXIST if anything else is at `path`. */
+int move_retarget_link(struct move_path path, const char *old, const char *new);
+
 /* Complete a move that a crash interrupted: delete `from` if `to` is an
  * identical copy of it. */
 void move_finish(struct move_path from, struct move_path to);

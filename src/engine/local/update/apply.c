@@ -237,6 +237,13 @@ static void adopt_kept(struct planner *p, size_t i)
     }
 }
 
+static void set_missing(struct planner *p, size_t i)
+{
+    p->wanted[i].f.stamp = (struct storage_stamp){0};
+    p->wanted[i].is_settled = true;
+    (void)bitfield_set(p->out->missing, (uint32_t)i);
+}
+
 /* Find the content for wanted file `i`, or mark the file as missing. It may
  * come from the staging, the trash or a move, or the user may have put the same
  * content at its path already. */
@@ -253,9 +260,7 @@ static int find_content(struct planner *p, size_t i)
     if (rv < 0 || w->from != NULL || w->is_settled) {
         return rv;
     }
-    w->f.stamp = (struct storage_stamp){0};
-    w->is_settled = true;
-    (void)bitfield_set(p->out->missing, (uint32_t)i);
+    set_missing(p, i);
     if (w->displaces ||
         (w->old != NULL && w->old->f.stamp.inode != 0 &&
          apply_examine(p, &w->old->f, STAMP_ASSUMED, &now) == PLANFILE_FITS)) {
@@ -280,6 +285,44 @@ static struct node *find_old(const struct planner *p, size_t i)
         return NULL;
     }
     return h;
+}
+
+/* The wanted file that the old file at the path of `w` becomes, or NULL. */
+static struct node *next_in_chain(const struct node *w)
+{
+    return w->old != NULL ? w->old->to : NULL;
+}
+
+/* Three or more files cannot take each other's names without one name being
+ * free for a moment. So one of them is copied instead of moved. It is parked if
+ * it is too late to build a copy, or if --keep would keep the old file too. */
+static void break_cycle(struct planner *p, struct node *w)
+{
+    if (p->built != NULL || p->keeps) {
+        w->from->is_parked = true;
+        return;
+    }
+    w->from->fate = FATE_OPEN;
+    w->from->to = NULL;
+    w->from = NULL;
+    set_missing(p, (size_t)(w - p->wanted));
+}
+
+static void break_cycles(struct planner *p)
+{
+    for (size_t i = 0;
+         (i = apply_next_node(p, i)) < p->t->new->manifest->file_count; i++) {
+        struct node *first = &p->wanted[i], *w = first;
+        size_t length = 0;
+
+        for (; w != NULL && !w->is_visited; w = next_in_chain(w)) {
+            w->is_visited = true;
+            length++;
+        }
+        if (w == first && length > 2) {
+            break_cycle(p, first);
+        }
+    }
 }
 
 static int survey(struct planner *p)
@@ -313,6 +356,9 @@ static int survey(struct planner *p)
         adopt_kept(p, i);
         rv = find_content(p, i);
     }
+    if (rv == 0) {
+        break_cycles(p);
+    }
     if (rv == 0 && apply_updates_original(p)) {
         rv = apply_keep_private(p);
     }
@@ -340,34 +386,112 @@ static bool swaps(const struct node *h)
     return other != NULL && other->to != NULL && other->to->old == h;
 }
 
-/* A file that is open for writing cannot be parked in the trash. So if its new
- * name is free, it moves there before another file needs its old one. */
-static bool moves_early(const struct planner *p, const struct node *w)
+static void take_name(struct planner *p, const struct node *w)
 {
-    struct stat status;
-
-    return w->old == NULL &&
-           open_writers_find(p->home.fd, w->from->f.path) ==
-               OPEN_WRITERS_EXISTS &&
-           beneath_stat(p->home.fd, w->f.path, &status) < 0 && errno == ENOENT;
-}
-
-/* Plan the step that puts wanted entry `i` at its path. */
-static void add_arrival(struct planner *p, size_t i)
-{
-    struct node *w = &p->wanted[i];
-    struct plan_step s = {.action = PLAN_MAKE, .replaces_any = is_repair(p)};
-    struct planfile staged = {0};
     char *key = spelling_key(w->f.path);
 
     add_directories(p->taken, key, p);
     map_put(p->taken, key, strlen(key), p);
     map_put(p->taken, key, strlen(key) + !w->f.is_directory, p);
     free(key);
+}
+
+static void find_needed_directories(struct planner *p)
+{
+    bool has_any = false;
+
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        has_any |= h->fate == FATE_OPEN || h->fate == FATE_MOVES;
+    }
+    for (size_t i = 0; i < p->wanted_count && has_any; i++) {
+        const struct planfile f =
+            planfile_describe(p->t->new, p->t->new->file_name, i);
+
+        add_directories(p->needed, f.path, p);
+        if (f.is_directory) {
+            map_put_text(p->needed, f.path, p);
+        }
+        planfile_close(&f);
+    }
+}
+
+/* Returns the `stays` of the step that removes `h`. */
+static uint32_t find_staying_part(const struct planner *p, const struct node *h)
+{
+    const char *path = h->f.path;
+    uint32_t stays = 0;
+
+    if (h->was_stray && h->to == NULL) { /* its directory is not selected */
+        return (uint32_t)strcspn(path, "/");
+    }
+    for (uint32_t k = 0; path[k] != '\0'; k++) {
+        if (path[k] == '/' && map_get(p->needed, path, k) != NULL) {
+            stays = k;
+        }
+    }
+    return stays;
+}
+
+/* Whether the directory that is removed with `h` comes back in another letter
+ * case. If so it must go first, or a case-insensitive disk would keep its old
+ * spelling. */
+static bool is_respelled(const struct planner *p, const struct node *h)
+{
+    const char *end = strchrnul(h->f.path + find_staying_part(p, h) + 1, '/');
+    char *directory = mem_strndup(h->f.path, (size_t)(end - h->f.path));
+    const bool result = apply_find_conflict(p, directory) > 0;
+
+    free(directory);
+    return result;
+}
+
+/* A file that is open for writing cannot be parked in the trash. So if its new
+ * name is free, it moves there before another file needs its old one. */
+static bool moves_early(const struct planner *p, const struct node *w)
+{
+    const struct node *h = w->from;
+    struct stat status;
+
+    return w->old == NULL &&
+           (apply_find_conflict(p, h->f.path) > 0 || is_respelled(p, h)) &&
+           open_writers_find(p->home.fd, h->f.path) == OPEN_WRITERS_EXISTS &&
+           beneath_stat(p->home.fd, w->f.path, &status) < 0 && errno == ENOENT;
+}
+
+/* Decide how the held file at the path of `w` makes way, if it moves. */
+static void plan_departure(const struct node *w)
+{
+    struct node *h = w->old;
+
+    if (h != NULL && h->to != NULL) {
+        h->is_exchanged =
+            is_file(&w->f) && !h->is_parked && !swaps(h) && !h->to->moves_early;
+    }
+}
+
+static bool replaces_link(const struct node *w)
+{
+    return w->f.link != NULL && w->old != NULL && w->old->f.link != NULL;
+}
+
+/* With --keep, a file that is moved onto a name does not count as an edit of
+ * the old file there, so it does not replace that file. */
+static bool replaces_file(const struct planner *p, const struct node *w)
+{
+    return is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
+           (w->from == NULL || !p->keeps);
+}
+
+/* Plan the step that puts `w` at its path. */
+static void add_arrival(struct planner *p, struct node *w)
+{
+    const size_t i = (size_t)(w - p->wanted);
+    struct plan_step s = {.action = PLAN_MAKE, .replaces_any = is_repair(p)};
+    struct planfile staged = {0};
+
     if (w->from != NULL) {
         s.action = PLAN_MOVE;
         s.from = w->from->f.path;
-        w->moves_early = moves_early(p, w);
     } else if (is_trashed(p, i)) {
         s.action = PLAN_PLACE;
         s.from = p->t->trashed_at[i];
@@ -380,13 +504,11 @@ static void add_arrival(struct planner *p, size_t i)
         w->f.stamp = p->built[i];
     }
     s.is_private = s.action == PLAN_PLACE && apply_restores_deleted(p, w);
-    /* With --keep, a file that is moved onto a name does not count as an edit
-     * of the old file there, so it does not replace that file. */
-    if (is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
-        w->old->fate == FATE_OPEN && (w->from == NULL || !p->keeps)) {
+    if ((replaces_file(p, w) || replaces_link(w)) &&
+        w->old->fate == FATE_OPEN) {
         w->old->fate = FATE_REPLACED;
         s.old = w->old->f;
-    } else if (w->old != NULL && swaps(w->old)) {
+    } else if (w->old != NULL && (w->old->is_exchanged || swaps(w->old))) {
         s.old = w->old->f;
     }
     if (w->old == NULL) {
@@ -396,83 +518,110 @@ static void add_arrival(struct planner *p, size_t i)
     planfile_close(&staged);
 }
 
-/* Whether the directory that is removed with this file comes back in another
- * letter case. If so it must go first, or a case-insensitive disk would keep
- * its old spelling. */
-static bool is_respelled(const struct planner *p, const struct plan_step *s)
+/* Plan the arrival of `w`, and then those of the files that it displaces. */
+static void add_chain(struct planner *p, struct node *w)
 {
-    const char *end = strchrnul(s->old.path + s->stays + 1, '/');
-    char *directory = mem_strndup(s->old.path, (size_t)(end - s->old.path));
-    const bool result = apply_find_conflict(p, directory) > 0;
-
-    free(directory);
-    return result;
+    add_arrival(p, w);
+    while (w->old != NULL && w->old->is_exchanged) {
+        w = next_in_chain(w);
+        add_arrival(p, w);
+    }
 }
 
-/* Plan the removals. Those that must free a name go to `first`, and the others
+/* The first entry from `i` on that needs a step, or a number beyond all. */
+static size_t next_arrival(const struct planner *p, size_t i)
+{
+    while ((i = apply_next_node(p, i)) < p->wanted_count &&
+           !needs_step(&p->wanted[i])) {
+        i++;
+    }
+    return i;
+}
+
+/* Plan the steps of the first `count` wanted entries. Changed links come last,
+ * so that their new targets exist. A file counts as missing until its step is
+ * known to be done. */
+static void add_arrivals(struct planner *p, size_t count)
+{
+    for (size_t i = 0; (i = next_arrival(p, i)) < count; i++) {
+        take_name(p, &p->wanted[i]);
+        if (is_file(&p->wanted[i].f)) {
+            (void)bitfield_set(p->out->missing, (uint32_t)i);
+        }
+    }
+    for (size_t i = 0; (i = next_arrival(p, i)) < count; i++) {
+        struct node *w = &p->wanted[i];
+
+        w->moves_early = w->from != NULL && moves_early(p, w);
+    }
+    for (size_t i = 0; (i = next_arrival(p, i)) < count; i++) {
+        plan_departure(&p->wanted[i]);
+    }
+    for (size_t i = 0; (i = next_arrival(p, i)) < count; i++) {
+        struct node *w = &p->wanted[i];
+
+        if (!replaces_link(w) && (w->from == NULL || !w->from->is_exchanged)) {
+            add_chain(p, w);
+        }
+    }
+    for (size_t i = 0; (i = next_arrival(p, i)) < count; i++) {
+        if (replaces_link(&p->wanted[i])) {
+            add_arrival(p, &p->wanted[i]);
+        }
+    }
+}
+
+/* Whether `h` moves onto the name of a file that then goes to the trash. */
+static bool moves_onto_file(const struct node *h)
+{
+    const struct node *other = h->to != NULL ? h->to->old : NULL;
+
+    return other != NULL &&
+           (other->fate == FATE_REPLACED || other->is_exchanged);
+}
+
+static bool needs_removal(const struct planner *p, const struct node *h,
+                          bool is_whole)
+{
+    if (h->fate == FATE_STAYS || h->fate == FATE_REPLACED ||
+        (h->f.is_directory && map_get_text(p->needed, h->f.path) != NULL)) {
+        return false;
+    }
+    return is_whole || h->to != NULL || apply_find_conflict(p, h->f.path) > 0;
+}
+
+/* Plan the removal of `h`. If it must free a name it goes to `first`, and else
  * after all other steps. A moved file that neither replaces a file nor is in
  * the way is gone by then, so its step only deletes empty directories. */
-static void add_removals(struct planner *p, struct buf *first, bool is_whole)
+static void add_removal(struct planner *p, const struct node *h,
+                        struct buf *first)
 {
-    struct map *needed = map_new();
-    bool has_any = false;
+    struct plan_step s = {
+        .action = PLAN_REMOVE, .old = h->f, .stays = find_staying_part(p, h)};
+    struct storage_stamp now;
+    /* The survey has just examined the files that move. */
+    const int state =
+        h->to != NULL
+            ? PLANFILE_FITS
+            : planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now);
 
-    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
-        has_any |= h->fate == FATE_OPEN || h->fate == FATE_MOVES;
+    s.is_reported = h->to == NULL && is_file(&h->f) && state == PLANFILE_FITS &&
+                    !apply_is_revert(p);
+    if (h->to != NULL && h->to->moves_early) {
+        /* After the move, this step deletes the emptied directories. */
+        planfile_pack(&p->early, &s);
+    } else if (moves_onto_file(h) || apply_find_conflict(p, h->f.path) > 0) {
+        s.action = h->is_exchanged || swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
+        planfile_pack(first, &s);
+    } else {
+        if (state == PLANFILE_OTHER ||
+            (h->to == NULL && open_writers_is_active(p->home.fd, h->f.path))) {
+            s.is_reported = false;
+            p->stay++;
+            provenance_note_edit(p->t->db, p->t->old, h->f.path);
+        }
+        planfile_pack(is_respelled(p, h) ? first : &p->steps, &s);
     }
-    for (size_t i = 0; i < p->wanted_count && has_any; i++) {
-        const struct planfile f =
-            planfile_describe(p->t->new, p->t->new->file_name, i);
-
-        add_directories(needed, f.path, p);
-        if (f.is_directory) {
-            map_put_text(needed, f.path, p);
-        }
-        planfile_close(&f);
-    }
-    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
-        struct plan_step s = {.action = PLAN_REMOVE, .old = h->f};
-        struct storage_stamp now;
-        int state;
-
-        if (h->fate == FATE_STAYS || h->fate == FATE_REPLACED ||
-            (!is_whole && h->to == NULL &&
-             apply_find_conflict(p, h->f.path) == 0) ||
-            (h->f.is_directory && map_get_text(needed, h->f.path) != NULL)) {
-            continue;
-        }
-        for (uint32_t k = 0; h->f.path[k] != '\0'; k++) {
-            if (h->f.path[k] == '/' && map_get(needed, h->f.path, k) != NULL) {
-                s.stays = k;
-            }
-        }
-        if (h->was_stray && h->to == NULL) { /* its directory is not selected */
-            s.stays = (uint32_t)strcspn(h->f.path, "/");
-        }
-        state =
-            planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now);
-        s.is_reported = h->to == NULL && is_file(&h->f) &&
-                        state == PLANFILE_FITS && !apply_is_revert(p);
-        if (h->to != NULL && h->to->moves_early) {
-            /* After the move, this step deletes the emptied directories. */
-            planfile_pack(&p->early, &s);
-        } else if ((h->to != NULL && h->to->old != NULL &&
-                    h->to->old->fate == FATE_REPLACED) ||
-                   apply_find_conflict(p, h->f.path) > 0) {
-            s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
-            planfile_pack(first, &s);
-        } else {
-            if (state == PLANFILE_OTHER ||
-                (h->to == NULL &&
-                 open_writers_is_active(p->home.fd, h->f.path))) {
-                s.is_reported = false;
-                p->stay++;
-                provenance_note_edit(p->t->db, p->t->old, h->f.path);
-            }
-            planfile_pack(is_respelled(p, &s) ? first : &p->steps, &s);
-        }
-    }
-    map_free(needed, NULL);
 }
 
 /* Create the item's folder if it is missing. A plan never does that, since a
@@ -493,8 +642,7 @@ static int make_top(const struct planner *p)
                : 0;
 }
 
-/* Build the plan and run it. A file counts as missing until its step is known
- * to be done. */
+/* Build the plan and run it. */
 static int run_plan(struct planner *p)
 {
     size_t files = p->t->new->manifest->file_count;
@@ -511,20 +659,16 @@ static int run_plan(struct planner *p)
     if (!is_whole) {
         apply_hold_back_databases(p);
     }
-    for (size_t i = 0;
-         (i = apply_next_node(p, i)) < (is_whole ? p->wanted_count : files);
-         i++) {
-        if (needs_step(&p->wanted[i])) {
-            add_arrival(p, i);
-        }
-        if (i < files && needs_step(&p->wanted[i])) {
-            (void)bitfield_set(p->out->missing, (uint32_t)i);
-        }
-    }
+    find_needed_directories(p);
+    add_arrivals(p, is_whole ? p->wanted_count : files);
     buf_init(&all, PACK_MAX);
     apply_keep_databases(p, &all);
     apply_keep_deleted(p, &all, is_whole);
-    add_removals(p, &all, is_whole);
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (needs_removal(p, h, is_whole)) {
+            add_removal(p, h, &all);
+        }
+    }
     rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
     rv = rv < 0 ? rv
                 : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
@@ -715,6 +859,7 @@ static int begin(struct planner *p)
         bitfield_new(files + (uint32_t)t->new->manifest->extra_count);
     p->paths = map_new();
     p->taken = map_new();
+    p->needed = map_new();
     p->databases = map_new();
     p->movable = map_new();
     p->deleted = map_new();
@@ -762,6 +907,7 @@ static int end(struct planner *p, int rv)
     free(p->wanted);
     map_free(p->paths, NULL);
     map_free(p->taken, NULL);
+    map_free(p->needed, NULL);
     map_free(p->databases, NULL);
     map_free(p->movable, NULL);
     map_free(p->deleted, NULL);

@@ -30,6 +30,11 @@ struct node {
     /* Held: only a lost word selected it (selection.h). Once that ends, it is
      * removed although the new version has it. */
     bool was_stray;
+    /* Held: it moves, and another file gets its name. The two are exchanged, so
+     * that the name is never free, and it then moves on from the trash. */
+    bool is_exchanged;
+    bool is_parked;  /* held: it goes to the trash first, to break a cycle */
+    bool is_visited; /* wanted: by break_cycles() */
     bool is_settled; /* wanted: it needs no step, or gets none */
     /* Wanted: a database that the user has changed must be renamed first. */
     bool displaces;
@@ -70,6 +75,9 @@ struct planner {
     /* A set of the spelling_key() of each path that the steps create, with its
      * parents. Anything but a directory is also entered with its final NUL. */
     struct map *taken;
+    /* A set of the directories of the new version, if any held entry leaves its
+     * path. */
+    struct map *needed;
     unsigned stay; /* files that stay because the user has changed them */
     uint8_t copy[ITEM_COPY_KEY];
     bool keeps;            /* --keep applies to this plan */

@@ -409,6 +409,19 @@ static int place(struct execution *r, struct plan_step *s)
                : adjust(r, s, STAMP_CHANGED);
 }
 
+/* The trash gets a copy of the old link, so that its name is never free. */
+static int replace_link(const struct execution *r, const struct plan_step *s)
+{
+    if (extras_make_one(r->trash, s->old.path, s->old.link) < 0 &&
+        errno != EEXIST) {
+        return -1;
+    }
+    return move_retarget_link(at_home(r, s->new.path), s->old.link,
+                              s->new.link) < 0
+               ? -1
+               : 1;
+}
+
 static int make(struct execution *r, struct plan_step *s)
 {
     const struct move_path to = at_home(r, s->new.path);
@@ -416,6 +429,9 @@ static int make(struct execution *r, struct plan_step *s)
 
     if (rv != 0) {
         return rv;
+    }
+    if (s->old.link != NULL && extras_is_link(to.dir, to.path, s->old.link)) {
+        return replace_link(r, s);
     }
     return clear_way(r, s->new.path) < 0 ||
                    extras_make_one(to.dir, to.path, s->new.link) < 0

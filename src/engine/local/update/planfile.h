@@ -47,9 +47,9 @@ enum plan_action {
      * step has parked it there. */
     PLAN_MOVE,
     PLAN_ADJUST, /* only set the date or mode of `new` */
-    PLAN_MAKE,   /* create a link or an empty directory */
+    PLAN_MAKE,   /* create an empty directory, or a link in place of `old` */
     PLAN_KEPT,   /* only a record: a file was moved aside to `from` */
-    PLAN_LEAVE,  /* only a record: a PLAN_MOVE swaps `old` away */
+    PLAN_LEAVE,  /* only a record: another step exchanges `old` away */
     PLAN_KEEP,   /* move the file at old.path aside, to `from` */
 };
 
