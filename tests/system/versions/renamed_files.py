@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A rename does not make a member download data again: not during his download, and not if the file
-is edited too."""
+is edited too. A renamed directory costs him few system calls for each file."""
 import random
 import shutil
 from pathlib import Path
 from typing import Callable
 
-from clientlib import Client, Lab, Staging, check, run, wait_for
+from clientlib import Client, Lab, Staging, allow_inspection, check, run, wait_for
+from costlib import traced
 
 KIB = 1 << 10
 Files = dict[str, bytes]
@@ -84,7 +85,21 @@ def after_download(folder: Folder, old: Files, new: Files, edits: int) -> None:
           folder.name + ': only the edits are sent')
 
 
+def many_files(folder: Folder) -> None:
+    old = {'d/%d/%d' % (i // 100, i): dice.randbytes(200) for i in range(1000)}
+    folder.publish(old)
+    folder.get()
+    (folder.source / 'd').rename(folder.source / 'e')
+    folder.anna.do('share %s lab' % folder.source)
+    with traced(folder.bob, '%file,%fstat,close,pread64,fcntl') as calls:
+        folder.get()
+    check(folder.files() == renamed_directory(old) and not (folder.copy / 'd').exists(),
+          'a directory is renamed')
+    check(len(calls) <= 15 * len(old), '%d system calls for %d files' % (len(calls), len(old)))
+
+
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         anna = lab.member('anna', 'lab')
         bob = lab.member('bob', 'lab', anna)
@@ -98,6 +113,7 @@ def main() -> None:
         after_download(Folder(lab, anna, bob, 'photos'),
                        {'IMG_%d' % i: data for i, data in enumerate(photos)},
                        {'rome %d' % i: b'tag' * 500 + data for i, data in enumerate(photos)}, 8)
+        many_files(Folder(lab, anna, bob, 'many'))
 
 
 run(main)

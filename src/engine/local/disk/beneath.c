@@ -261,25 +261,40 @@ void beneath_cache_close(struct beneath_cache *c)
         fd_close(c->fd);
     }
     mem_set_string(&c->parent, NULL);
+    c->is_missing = false;
+}
+
+int beneath_cache_enter(struct beneath_cache *c, int dir, const char **path)
+{
+    const char *slash = c != NULL ? strrchr(*path, '/') : NULL;
+    size_t length = slash != NULL ? (size_t)(slash - *path) : 0;
+
+    if (length == 0) {
+        return dir;
+    }
+    if (c->parent == NULL || strncmp(c->parent, *path, length) != 0 ||
+        c->parent[length] != '\0') {
+        beneath_cache_close(c);
+        c->parent = mem_strndup(*path, length);
+        c->fd = beneath_open(dir, c->parent, DIRECTORY, 0);
+        c->is_missing = c->fd < 0 && errno == ENOENT;
+    }
+    if (c->fd < 0) {
+        return dir;
+    }
+    *path = slash + 1;
+    return c->fd;
 }
 
 int beneath_stat_next(struct beneath_cache *c, int dir, const char *path,
                       struct stat *status)
 {
-    const char *slash = c != NULL ? strrchr(path, '/') : NULL;
-    size_t length = slash != NULL ? (size_t)(slash - path) : 0;
-
-    if (length == 0) {
-        return beneath_stat(dir, path, status);
+    dir = beneath_cache_enter(c, dir, &path);
+    if (c != NULL && c->is_missing && strchr(path, '/') != NULL) {
+        errno = ENOENT;
+        return -1;
     }
-    if (c->parent == NULL || strncmp(c->parent, path, length) != 0 ||
-        c->parent[length] != '\0') {
-        beneath_cache_close(c);
-        c->parent = mem_strndup(path, length);
-        c->fd = beneath_open(dir, c->parent, DIRECTORY, 0);
-    }
-    return c->fd >= 0 ? beneath_stat(c->fd, slash + 1, status)
-                      : beneath_stat(dir, path, status);
+    return beneath_stat(dir, path, status);
 }
 
 /* For file systems without RENAME_NOREPLACE: take the name with an empty file

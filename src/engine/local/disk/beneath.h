@@ -44,9 +44,13 @@ bool beneath_revalidate(int dir, const char *path);
 struct beneath_cache {
     char *parent; /* NULL: `fd` is not open */
     int fd;
+    bool is_missing; /* `parent` did not exist, and is not looked for again */
 };
 int beneath_stat_next(struct beneath_cache *c, int dir, const char *path,
                       struct stat *status);
+/* Returns the cached directory of `*path`, which the cache owns, and shortens
+ * `*path` to its last name. If that cannot be opened, returns `dir`. */
+int beneath_cache_enter(struct beneath_cache *c, int dir, const char **path);
 void beneath_cache_close(struct beneath_cache *c);
 
 /* Rename, never over something that exists (EEXIST). The names have no slash.

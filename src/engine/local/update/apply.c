@@ -488,6 +488,7 @@ static void add_arrival(struct planner *p, struct node *w)
     const size_t i = (size_t)(w - p->wanted);
     struct plan_step s = {.action = PLAN_MAKE, .replaces_any = is_repair(p)};
     struct planfile staged = {0};
+    struct stat status;
 
     if (w->from != NULL) {
         s.action = PLAN_MOVE;
@@ -511,7 +512,9 @@ static void add_arrival(struct planner *p, struct node *w)
     } else if (w->old != NULL && (w->old->is_exchanged || swaps(w->old))) {
         s.old = w->old->f;
     }
-    if (w->old == NULL) {
+    w->is_free = w->old == NULL && beneath_stat_next(p->home.cache, p->home.fd,
+                                                     w->f.path, &status) < 0;
+    if (w->old == NULL && !w->is_free) {
         provenance_note_arrival(p->t->db, p->t->old, p->home.fd, w->f.path);
     }
     add_step(p, s, w, w->from);
@@ -620,7 +623,12 @@ static void add_removal(struct planner *p, const struct node *h,
             p->stay++;
             provenance_note_edit(p->t->db, p->t->old, h->f.path);
         }
-        planfile_pack(is_respelled(p, h) ? first : &p->steps, &s);
+        if (is_respelled(p, h)) {
+            planfile_pack(first, &s);
+        } else {
+            s.follows_move = h->to != NULL && h->to->is_free;
+            planfile_pack(&p->steps, &s);
+        }
     }
 }
 
@@ -642,11 +650,37 @@ static int make_top(const struct planner *p)
                : 0;
 }
 
+/* Append all steps to `all`, in their order. */
+static int build_plan(struct planner *p, struct buf *all, bool is_whole)
+{
+    const struct update_patterns_task task = {p->t->db, p->t->old->manifest,
+                                              p->t->new};
+    int rv;
+
+    if (!is_whole) {
+        apply_hold_back_databases(p);
+    }
+    find_needed_directories(p);
+    add_arrivals(p,
+                 is_whole ? p->wanted_count : p->t->new->manifest->file_count);
+    apply_keep_databases(p, all);
+    apply_keep_deleted(p, all, is_whole);
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (needs_removal(p, h, is_whole)) {
+            add_removal(p, h, all);
+        }
+    }
+    rv = buf_append(all, buf_head(&p->early), buf_length(&p->early));
+    rv = rv < 0 ? rv
+                : buf_append(all, buf_head(&p->steps), buf_length(&p->steps));
+    return rv < 0 ? rv : update_patterns_note_plan(&task, &p->home, all, p->e);
+}
+
 /* Build the plan and run it. */
 static int run_plan(struct planner *p)
 {
-    size_t files = p->t->new->manifest->file_count;
-    bool is_whole = bitfield_count(p->out->missing) == 0;
+    const bool is_whole = bitfield_count(p->out->missing) == 0;
+    struct beneath_cache cache = {0};
     struct buf all;
     int rv;
 
@@ -656,28 +690,11 @@ static int run_plan(struct planner *p)
             _("the database %s/%s is open; close its program, then try again"),
             p->t->new->directory, p->busy);
     }
-    if (!is_whole) {
-        apply_hold_back_databases(p);
-    }
-    find_needed_directories(p);
-    add_arrivals(p, is_whole ? p->wanted_count : files);
     buf_init(&all, PACK_MAX);
-    apply_keep_databases(p, &all);
-    apply_keep_deleted(p, &all, is_whole);
-    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
-        if (needs_removal(p, h, is_whole)) {
-            add_removal(p, h, &all);
-        }
-    }
-    rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
-    rv = rv < 0 ? rv
-                : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
-    if (rv == 0) {
-        const struct update_patterns_task task = {p->t->db, p->t->old->manifest,
-                                                  p->t->new};
-
-        rv = update_patterns_note_plan(&task, &p->home, &all, p->e);
-    }
+    p->home.cache = &cache;
+    rv = build_plan(p, &all, is_whole);
+    beneath_cache_close(&cache);
+    p->home.cache = NULL;
     /* A copy with no selected file needs its folder too, or it would count as
      * lost. */
     if (rv == 0 && (buf_length(&all) > 0 || (is_whole && p->brings_back))) {

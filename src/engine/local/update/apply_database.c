@@ -29,6 +29,9 @@ enum {
     WITH_DATA = MEMBERS - 1
 };
 
+/* A database consists of pages, whose size is a multiple of this. */
+enum { PAGE_SIZE_MIN = 512 };
+
 struct database_file {
     char *path;
     struct node *held, *wanted; /* or NULL */
@@ -94,24 +97,16 @@ static void count_as_changed(struct planner *p, const struct database_file *all)
 
 static void settle_members(struct planner *p, struct database_file *all)
 {
-    const bool is_repair = p->t->new->mode == ITEM_REPAIR;
     bool is_touched = false, has_journal = false, gets_journal = false;
     struct stat status;
 
     for (struct database_file *m = all; m < all + WITH_DATA; m++) {
         is_touched |= differs(m);
     }
-    if (!is_touched && !is_repair) {
+    if (!is_touched && p->t->new->mode != ITEM_REPAIR) {
         return;
     }
-    /* Only its header shows that a file is a database. A deleted file has none
-     * to read, and matters only if the update restores it. */
     all->has_data = beneath_stat(p->home.fd, all->path, &status) == 0;
-    if (all->has_data ? !sidecar_has_database(p->home.fd, all->path)
-                      : all->held == NULL ||
-                            !(p->brings_back || apply_updates_original(p))) {
-        return;
-    }
     for (struct database_file *m = all + 1; m < all + WITH_DATA; m++) {
         m->has_data = beneath_stat(p->home.fd, m->path, &status) == 0 &&
                       status.st_size > 0;
@@ -132,46 +127,76 @@ static void settle_members(struct planner *p, struct database_file *all)
     }
 }
 
+/* Only its header shows that a file is a database, but its size rules out most
+ * files. A deleted file has no header to read, and matters only if the update
+ * restores it. */
+static bool may_be_database(const struct planner *p, const char *path)
+{
+    struct stat status;
+
+    if (beneath_stat_next(p->home.cache, p->home.fd, path, &status) == 0) {
+        return status.st_size % PAGE_SIZE_MIN == 0 &&
+               sidecar_has_database(p->home.fd, path);
+    }
+    return (p->brings_back || apply_updates_original(p)) &&
+           map_get_text(p->paths, path) != NULL;
+}
+
+/* `path` is that of the database or of one of its journals. */
 static void settle(struct planner *p, const struct map *wanted,
                    struct map *seen, const char *path)
 {
-    const size_t stem = sidecar_stem(path);
+    char *stem = mem_strndup(path, sidecar_stem(path));
     struct database_file all[MEMBERS];
 
-    if (map_put(seen, path, stem, seen) != NULL) {
-        return;
-    }
-    for (size_t i = 0; i < MEMBERS; i++) {
-        char *member = mem_printf("%.*s%s", (int)stem, path, suffixes[i]);
+    if (may_be_database(p, stem) && map_put_text(seen, stem, seen) == NULL) {
+        for (size_t i = 0; i < MEMBERS; i++) {
+            char *member = mem_printf("%s%s", stem, suffixes[i]);
 
-        all[i] = (struct database_file){member, map_get_text(p->paths, member),
-                                        map_get_text(wanted, member), false};
+            all[i] =
+                (struct database_file){member, map_get_text(p->paths, member),
+                                       map_get_text(wanted, member), false};
+        }
+        settle_members(p, all);
+        for (size_t i = 0; i < MEMBERS; i++) {
+            free(all[i].path);
+        }
     }
-    settle_members(p, all);
-    for (size_t i = 0; i < MEMBERS; i++) {
-        free(all[i].path);
-    }
+    free(stem);
 }
 
+static bool is_considered(const struct planner *p, size_t i)
+{
+    return !p->wanted[i].is_settled &&
+           (choice_has(p->t->new->chosen, i) || p->wanted[i].old != NULL);
+}
+
+static bool is_touched(const struct planner *p, const struct node *w)
+{
+    return p->t->new->mode == ITEM_REPAIR || w->old == NULL ||
+           !apply_is_same(&w->old->f, &w->f);
+}
+
+/* The files are taken in their order, so that each directory is opened once. */
 void apply_settle_databases(struct planner *p)
 {
-    const struct item_record *r = p->t->new;
+    const size_t files = p->t->new->manifest->file_count;
     struct map *wanted = map_new(), *seen = map_new();
-    const struct node *n;
-    size_t cursor = 0;
 
-    for (size_t i = 0; (i = apply_next_node(p, i)) < r->manifest->file_count;
-         i++) {
-        if (!p->wanted[i].is_settled &&
-            (choice_has(r->chosen, i) || p->wanted[i].old != NULL)) {
+    for (size_t i = 0; (i = apply_next_node(p, i)) < files; i++) {
+        if (is_considered(p, i)) {
             (void)map_put_text(wanted, p->wanted[i].f.path, &p->wanted[i]);
         }
     }
-    while ((n = map_next(wanted, &cursor, NULL, NULL)) != NULL) {
-        settle(p, wanted, seen, n->f.path);
+    for (size_t i = 0; (i = apply_next_node(p, i)) < files; i++) {
+        if (is_considered(p, i) && is_touched(p, &p->wanted[i])) {
+            settle(p, wanted, seen, p->wanted[i].f.path);
+        }
     }
-    for (cursor = 0; (n = map_next(p->paths, &cursor, NULL, NULL)) != NULL;) {
-        settle(p, wanted, seen, n->f.path);
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->fate == FATE_OPEN && map_get_text(wanted, h->f.path) == NULL) {
+            settle(p, wanted, seen, h->f.path);
+        }
     }
     map_free(seen, NULL);
     map_free(wanted, NULL);

@@ -34,6 +34,7 @@ struct node {
      * that the name is never free, and it then moves on from the trash. */
     bool is_exchanged;
     bool is_parked;  /* held: it goes to the trash first, to break a cycle */
+    bool is_free;    /* wanted: nothing is at its path; set with its step */
     bool is_visited; /* wanted: by break_cycles() */
     bool is_settled; /* wanted: it needs no step, or gets none */
     /* Wanted: a database that the user has changed must be renamed first. */

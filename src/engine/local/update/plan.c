@@ -5,8 +5,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -40,7 +38,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { KEY = ITEM_COPY_KEY + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
+enum { KEY = ITEM_COPY_KEY + 1 };
 
 /* The state of one run of a plan. */
 struct execution {
@@ -59,6 +57,9 @@ struct execution {
     /* `done` has the steps that count as carried out. Those of this run collect
      * in `steps`, and are added only when all have run and are synced. */
     struct buf done, steps;
+    /* The directories of the last move, which the next one mostly shares. */
+    struct beneath_cache source, target;
+    struct plan_step previous; /* the step that ran last; or zeros */
 };
 
 /* ---- Renames: all give -1 with errno ------------------------------------ */
@@ -76,6 +77,23 @@ static struct move_path at_home(const struct execution *r, const char *path)
 static struct move_path in_trash(const struct execution *r, const char *path)
 {
     return (struct move_path){r->trash, path};
+}
+
+static struct move_path through(struct beneath_cache *cache,
+                                struct move_path at)
+{
+    at.dir = beneath_cache_enter(cache, at.dir, &at.path);
+    return at;
+}
+
+/* `other` may be NULL. */
+static bool has_same_parent(const char *path, const char *other)
+{
+    const char *slash = strrchr(path, '/');
+    const size_t length = slash != NULL ? (size_t)(slash - path) + 1 : 0;
+
+    return other != NULL && strncmp(path, other, length) == 0 &&
+           strchr(other + length, '/') == NULL;
 }
 
 static int examine(const struct execution *r, struct move_path at,
@@ -112,70 +130,6 @@ static int remove_directory(struct move_path at)
     return rv;
 }
 
-char *plan_label_path(const char *path, bool is_directory, const char *label,
-                      int number)
-{
-    const char *slash = strrchr(path, '/');
-    const char *name = slash != NULL ? slash + 1 : path;
-    const char *dot = strrchr(name, '.');
-    char mark[64];
-    size_t stem, room;
-
-    if (is_directory || dot == NULL || dot == name ||
-        strlen(dot) > EXTENSION_MAX) {
-        dot = name + strlen(name);
-    }
-    if (number > 1) {
-        snprintf(mark, sizeof mark, " (%s %d)", label, number);
-    } else {
-        snprintf(mark, sizeof mark, " (%s)", label);
-    }
-    room = NAME_MAX - strlen(mark) - strlen(dot) - strlen("-journal");
-    stem = (size_t)(dot - name) < room ? (size_t)(dot - name) : room;
-    /* Do not cut inside a UTF-8 sequence. */
-    while (stem > 1 && (name[stem] & 0xc0) == 0x80) {
-        stem--;
-    }
-    return mem_printf("%.*s%s%s", (int)(name + stem - path), path, mark, dot);
-}
-
-char *plan_move_aside(int dir, const char *path, bool is_directory,
-                      const char *word, const char *date)
-{
-    char *label = mem_printf("%s %s", word, date), *to = NULL;
-    int number = EEXIST;
-
-    for (int i = 1; i < KEPT_TRIES && to == NULL && number == EEXIST; i++) {
-        to = plan_label_path(path, is_directory, label, i);
-        if (move_file((struct move_path){dir, path},
-                      (struct move_path){dir, to}) < 0) {
-            number = errno;
-            mem_set_string(&to, NULL);
-        }
-    }
-    free(label);
-    errno = number;
-    return to;
-}
-
-char *plan_kept_path(const char *path, bool is_directory, const char *date,
-                     int number)
-{
-    const char *hidden = strstr(path, "/.");
-    const char *rest =
-        hidden != NULL ? strchrnul(hidden + 1, '/') : strchr(path, '\0');
-    char *label = mem_printf(PLAN_KEPT_WORD " %s", date);
-    char *head = mem_strndup(path, (size_t)(rest - path));
-    char *labelled =
-        plan_label_path(head, is_directory || *rest != '\0', label, number);
-    char *kept = mem_printf("%s%s", labelled, rest);
-
-    free(labelled);
-    free(head);
-    free(label);
-    return kept;
-}
-
 /* Rename `path` to `kept`, and record that. An open database fails with EBUSY,
  * since its program finds the journals by their names. */
 static int keep_as(struct execution *r, const char *path, const char *kept)
@@ -202,8 +156,8 @@ static int keep(struct execution *r, const char *path, bool is_directory)
 {
     int rv = -1, number = EEXIST;
 
-    for (int i = 1;
-         i < KEPT_TRIES && rv < 0 && (number == EEXIST || number == ENOTDIR);
+    for (int i = 1; i < PLAN_NAME_TRIES && rv < 0 &&
+                    (number == EEXIST || number == ENOTDIR);
          i++) {
         char *kept = plan_kept_path(path, is_directory, r->date, i);
 
@@ -254,6 +208,25 @@ static int keep_member(struct execution *r, const struct plan_step *s)
                : -1;
 }
 
+/* Whether a PLAN_REMOVE step has nothing to do: its file has moved away, and
+ * the previous step has deleted the same directories if they were empty. */
+static bool is_removed(struct execution *r, const struct plan_step *s)
+{
+    const struct move_path at = at_home(r, s->old.path);
+    struct stat status;
+
+    return r->previous.action == PLAN_REMOVE && r->previous.stays == s->stays &&
+           has_same_parent(s->old.path, r->previous.old.path) &&
+           beneath_stat_next(&r->source, at.dir, at.path, &status) < 0 &&
+           errno == ENOENT;
+}
+
+static int move_to_trash(const struct execution *r, const char *path)
+{
+    attributes_make_parents(r->home, path, r->trash, path);
+    return move_file(at_home(r, path), in_trash(r, path));
+}
+
 /* Run a PLAN_REMOVE step. A file that a program is writing to counts as
  * changed, and stays. */
 static int remove_old(const struct execution *r, const struct plan_step *s)
@@ -269,7 +242,7 @@ static int remove_old(const struct execution *r, const struct plan_step *s)
     } else if (state == PLANFILE_FITS && exists(bin)) {
         move_finish(old, bin);
     } else if (state < 0 || (state == PLANFILE_FITS && !is_in_use(old) &&
-                             move_file(old, bin) < 0)) {
+                             move_to_trash(r, s->old.path) < 0)) {
         return -1;
     }
     path = mem_strdup(s->old.path);
@@ -409,6 +382,42 @@ static int place(struct execution *r, struct plan_step *s)
                : adjust(r, s, STAMP_CHANGED);
 }
 
+/* Whether the step only gives a file a free name in the folder. */
+static bool is_plain_move(const struct execution *r, const struct plan_step *s)
+{
+    return s->action == PLAN_MOVE && s->old.path == NULL && !s->replaces_any &&
+           !s->sets_date && !s->sets_mode && r->has_ctimes && r->name != NULL;
+}
+
+/* Run such a step with three system calls, since a renamed directory has one
+ * for each file. Returns false if the file is not in its new place afterwards;
+ * place() then deals with it. */
+static bool move_quickly(struct execution *r, struct plan_step *s)
+{
+    const struct move_path from = through(&r->source, at_home(r, s->from)),
+                           to = through(&r->target, at_home(r, s->new.path));
+    struct planfile source = s->new;
+    struct storage_stamp now;
+
+    source.path = from.path;
+    if (strchr(from.path, '/') != NULL || strchr(to.path, '/') != NULL ||
+        !planfile_has_stamp(&(struct plan_top){from.dir, true, NULL}, &source,
+                            &now) ||
+        beneath_rename(from.dir, from.path, to.dir, to.path) < 0 ||
+        examine(r, to, &s->new, STAMP_CHANGED, &now) != PLANFILE_FITS) {
+        return false;
+    }
+    s->new.stamp = now;
+    return true;
+}
+
+/* Any other step may move or delete the cached directories. */
+static void close_caches(struct execution *r)
+{
+    beneath_cache_close(&r->source);
+    beneath_cache_close(&r->target);
+}
+
 /* The trash gets a copy of the old link, so that its name is never free. */
 static int replace_link(const struct execution *r, const struct plan_step *s)
 {
@@ -524,11 +533,12 @@ static void find_changed_databases(struct execution *r, struct unpack steps)
 }
 
 /* Whether the disk itself, and not only its cache, has something at `path`. */
-static bool is_on_disk(const struct execution *r, const char *path)
+static bool is_on_disk(struct execution *r, const char *path)
 {
     const struct move_path at = at_home(r, path);
 
-    return r->has_server ? beneath_revalidate(at.dir, at.path) : exists(at);
+    return r->has_server ? beneath_revalidate(at.dir, at.path)
+                         : exists(through(&r->target, at));
 }
 
 static int run_step(struct execution *r, struct plan_step *s)
@@ -538,13 +548,22 @@ static int run_step(struct execution *r, struct plan_step *s)
                           s->action == PLAN_MAKE)) {
         (void)is_on_disk(r, s->new.path);
     }
-    return is_of_database(r->changed, s) ? 0
-           : s->action == PLAN_LEAVE     ? 1
-           : s->action == PLAN_KEEP      ? keep_member(r, s)
-           : s->action == PLAN_REMOVE    ? remove_old(r, s)
-           : s->action == PLAN_ADJUST    ? adjust(r, s, STAMP_PROVEN)
-           : s->action == PLAN_MAKE      ? make(r, s)
-                                         : place(r, s);
+    if (is_of_database(r->changed, s)) {
+        return 0;
+    }
+    if (is_plain_move(r, s) && move_quickly(r, s)) {
+        return 1;
+    }
+    if (s->action == PLAN_REMOVE && is_removed(r, s)) {
+        return 1;
+    }
+    close_caches(r);
+    return s->action == PLAN_LEAVE    ? 1
+           : s->action == PLAN_KEEP   ? keep_member(r, s)
+           : s->action == PLAN_REMOVE ? remove_old(r, s)
+           : s->action == PLAN_ADJUST ? adjust(r, s, STAMP_PROVEN)
+           : s->action == PLAN_MAKE   ? make(r, s)
+                                      : place(r, s);
 }
 
 /* Pass the attributes of old files and directories on to their successors. This
@@ -553,17 +572,20 @@ static int run_step(struct execution *r, struct plan_step *s)
 static int pass_attributes(const struct execution *r, const char *home,
                            struct unpack steps, struct err *e)
 {
-    struct plan_step s;
+    struct plan_step s, moved = {0};
 
     for (struct unpack u = steps; planfile_unpack(&u, &s);) {
-        if (s.old.path != NULL) {
+        if (s.old.path != NULL && s.action != PLAN_REMOVE) {
             attributes_make_parents(r->home, s.old.path, r->trash, s.old.path);
         }
-        if (s.action == PLAN_MOVE) {
+        if (s.action == PLAN_MOVE &&
+            !(has_same_parent(s.from, moved.from) &&
+              has_same_parent(s.new.path, moved.new.path))) {
             const struct move_path from = at_home(r, s.from),
                                    to = at_home(r, s.new.path);
 
             attributes_make_parents(from.dir, from.path, to.dir, to.path);
+            moved = s;
         }
     }
     while (planfile_unpack(&steps, &s)) {
@@ -606,6 +628,7 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
         }
         if (rv > 0) {
             planfile_pack(&r->steps, &s);
+            r->previous = s;
         }
     }
     return 0;
@@ -623,6 +646,7 @@ static void confirm_steps(struct execution *r)
             planfile_pack(&r->done, &s);
         }
     }
+    close_caches(r);
 }
 
 /* Sync the directories of all steps. Consecutive steps mostly share their
@@ -784,6 +808,7 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
         r->root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
         rv = pass_attributes(r, home, u, e);
         rv = rv == 0 ? run_steps(r, home, u, e) : rv;
+        close_caches(r);
         fd_close(r->root);
         rv = rv == 0 ? sync_steps(r, in_trash, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r, at_home, home, u, e) : rv;
@@ -815,7 +840,7 @@ static bool trashes_revision(const struct plan_step *s)
 {
     static const uint8_t no_root[sizeof s->old.root];
 
-    if (s->old.path == NULL || s->old.is_directory ||
+    if (s->old.path == NULL || s->old.is_directory || s->follows_move ||
         (s->replaces_any && s->action == PLAN_REMOVE)) {
         return false;
     }

@@ -49,6 +49,10 @@ int plan_load_done(struct profiledb *db, const struct item_record *old,
 void plan_save_done(struct profiledb *db, const struct item_record *old,
                     const struct buf *steps);
 
+enum {
+    PLAN_NAME_TRIES = 10000
+}; /* numbers that are tried for an unused name */
+
 /* Rename `path` below `dir` to an unused "NAME (WORD DATE).EXT". Returns the
  * new path, for free(), or NULL with errno. */
 char *plan_move_aside(int dir, const char *path, bool is_directory,

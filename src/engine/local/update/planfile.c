@@ -121,7 +121,7 @@ static void unpack_file(struct unpack *u, struct planfile *f)
 }
 
 /* The bits of one slot of a stored step. */
-enum { MODE_IS_SET = 1, MODE_IS_PRIVATE = 2 };
+enum { MODE_IS_SET = 1, MODE_IS_PRIVATE = 2, FOLLOWS_MOVE = 4 };
 
 void planfile_pack(struct buf *out, const struct plan_step *s)
 {
@@ -135,7 +135,8 @@ void planfile_pack(struct buf *out, const struct plan_step *s)
     pack_number(out, s->stays);
     pack_number(out, s->sets_date);
     pack_number(out, (s->sets_mode ? MODE_IS_SET : 0) |
-                         (s->is_private ? MODE_IS_PRIVATE : 0));
+                         (s->is_private ? MODE_IS_PRIVATE : 0) |
+                         (s->follows_move ? FOLLOWS_MOVE : 0));
     pack_number(out, s->replaces_any);
 }
 
@@ -154,6 +155,7 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
     mode = unpack_number(u);
     s->sets_mode = (mode & MODE_IS_SET) != 0;
     s->is_private = (mode & MODE_IS_PRIVATE) != 0;
+    s->follows_move = (mode & FOLLOWS_MOVE) != 0;
     s->replaces_any = unpack_number(u) != 0;
     return !u->has_failed;
 }

@@ -68,6 +68,9 @@ struct plan_step {
     bool replaces_any; /* replace the file even if it no longer matches `old` */
     bool is_private;   /* PLAN_PLACE: the file is for its owner alone */
     bool is_reported;  /* PLAN_REMOVE: the user is told of this removal */
+    /* PLAN_REMOVE: an earlier step moves the file to a free name, so the trash
+     * does not expect it. */
+    bool follows_move;
 };
 
 void planfile_pack(struct buf *out, const struct plan_step *s);

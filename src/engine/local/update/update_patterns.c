@@ -304,7 +304,7 @@ static void note_displaced(struct pattern_update *u,
     struct stat status;
 
     while (*inside_of(path) != '\0') {
-        if (beneath_stat(home->fd, path, &status) == 0) {
+        if (beneath_stat_next(home->cache, home->fd, path, &status) == 0) {
             free(map_put_text(u->displaced, path,
                               mem_dup(&status, sizeof status)));
             break;
