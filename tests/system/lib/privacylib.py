@@ -8,6 +8,7 @@ moves that very entry. Every other entry is *due*, with two exceptions:
 - A *suspect* may be taken for a private entry that has moved. Its published content is still due.
 - An entry is in *doubt* where the manual allows either result.
 """
+import posixpath
 from dataclasses import dataclass, field
 from typing import Iterator, NamedTuple, Optional
 
@@ -125,6 +126,8 @@ class Pattern(Reason):
         *self.parents, self.name = text.removeprefix('**').lstrip('/').split('/')
         self.homes: set[str] = set()  # the paths at which scans have seen its directory
         self.last_home: Optional[str] = None  # where it was last written, if it has stayed there
+        self.original: Optional[Reason] = None  # if its .p2pignore is a copy
+        self.was_replaced = False  # an update has removed it, so only a ! line ends it
 
     def matches_name(self, entry: Entry) -> bool:
         if self.line.endswith('/') and not entry.is_directory:
@@ -163,6 +166,7 @@ class Sighting(NamedTuple):
     parent: Optional[Entry]
     content: bytes
     reasons: frozenset[Reason]  # for which this very entry was or may have been left out
+    behind_links: list[tuple[str, Reason]]  # the private paths behind the links in it
 
 
 Scan = dict[Entry, Sighting]
@@ -177,9 +181,15 @@ def visible(entry: Entry) -> Iterator[Entry]:
                 yield from visible(child)
 
 
+def private_behind_links(directory: Entry) -> list[tuple[str, Reason]]:
+    return [(entry.path(), reason) for link in directory.children if link.is_link
+            for entry in link.walk() for reason in {*entry.own_reasons(), *entry.suspicions}]
+
+
 def scan(root: Entry) -> Scan:
     return {entry: Sighting(entry.path_from(root), entry.name, entry.parent, entry.content,
-                            frozenset([*entry.own_reasons(), *entry.suspicions, *entry.doubts]))
+                            frozenset([*entry.own_reasons(), *entry.suspicions, *entry.doubts]),
+                            private_behind_links(entry))
             for entry in visible(root)}
 
 
@@ -222,3 +232,18 @@ def suspect_namesakes(before: Scan, now: Scan, has_top_moved: bool = False) -> N
             is_new_namesake = entry.name == last.name and has_moved(entry)
             if is_new_namesake and (has_vanished or entry.parent is last.parent):
                 entry.suspicions |= reasons
+
+
+def suspect_unseen(before: Scan, now: Scan, root: Entry) -> None:
+    """The same for a vanished directory in which no scan could have seen the private entry: it lay
+    behind a link, or a pattern spells out a path in it, where the author may have made one."""
+    directories = {entry.path() for entry in root.walk() if entry.is_directory}
+    were_seen = {seen.path for seen in before.values()}
+    unseen = [hidden for seen in before.values() for hidden in seen.behind_links]
+    unseen += [('/'.join([*pattern.parents, pattern.name]), pattern) for pattern in root.patterns
+               if pattern.is_anchored and '/'.join(pattern.parents) in were_seen]
+    suspicions = [(posixpath.basename(path), reason) for path, reason in unseen
+                  if posixpath.dirname(path) not in directories]
+    for entry, seen in now.items():
+        if entry not in before or before[entry].path != seen.path:
+            entry.suspicions.update(reason for name, reason in suspicions if name == entry.name)

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Callable, TypeVar
 
 from privacylib import (SECRET_DIRECTORIES, SECRET_FILES, UNPUBLISHED, Entry, Pattern, Reason, Scan,
-                        remember_matches, scan, suspect_namesakes)
+                        remember_matches, scan, suspect_namesakes, suspect_unseen)
 
 IGNORE = '.p2pignore'
 OUTPUT = 'out'  # begins the name of a directory whose entries are all ignored
@@ -158,6 +158,7 @@ class Folder:
         """The program has seen the folder as it is now, or will before the next change."""
         remember_matches(self.root, self.patterns)
         suspect_namesakes(self.last_scan, scan(self.root), has_top_moved)
+        suspect_unseen(self.last_scan, scan(self.root), self.root)
         self.last_scan = scan(self.root)
         self.scanned_content = {entry: entry.content for entry in self.root.files()}
 
@@ -168,6 +169,8 @@ class Folder:
         elif owner.has_ignore_file:
             owner.lines = []
         owner.has_ignore_file = path.exists()
+        for pattern in owner.patterns:
+            pattern.was_replaced |= pattern.line not in owner.lines
         known = [pattern.line for pattern in owner.patterns if not pattern.has_ended]
         for line in owner.lines:
             if line not in known and not line.startswith(('!', '#')):
@@ -205,6 +208,7 @@ class RandomFolder(Folder):
         # For a private entry that turns up although no directory vanishes: the contents by which
         # a program can recognise it.
         self.evidence: dict[Entry, set[bytes]] = {}
+        self.copied_from: dict[Entry, Entry] = {}  # such an entry's original directory
         self.has_hidden_move = False
         self.has_inclusion = False
         self.taken: list[str] = []  # the names of the steps
@@ -291,8 +295,9 @@ class RandomFolder(Folder):
                      doubts=source.doubts | source.exemptions, exemptions={*source.exemptions})
         parent.children.append(copy)
         for pattern in source.patterns:
-            copied[pattern] = self.add_pattern(copy, pattern.line)
-            copied[pattern].has_ended = pattern.has_ended
+            twin = copied[pattern] = self.add_pattern(copy, pattern.line)
+            twin.original, twin.has_ended = pattern, pattern.has_ended
+            twin.was_replaced = pattern.was_replaced
         written = [pattern for pattern in copy.matching_patterns() if pattern.is_written()]
         for hold in source.holds:
             twins = [copied[reason] for reason in hold if reason in copied]
@@ -304,6 +309,7 @@ class RandomFolder(Folder):
         if copy.holds:
             self.evidence[copy] = self.evidence.get(source) or (
                 self.scanned_below(source) | self.published_beside(source))
+            self.copied_from[copy] = source.parent
         for child in source.children:
             self.copy_entry(child, copy, child.name, copied)
         return copy
@@ -317,6 +323,16 @@ class RandomFolder(Folder):
         return {seen.content for one, seen in self.last_scan.items() if not one.is_directory
                 and seen.parent is self.last_scan[entry].parent and not seen.reasons}
 
+    def looks_copied_alone(self, entry: Entry) -> bool:
+        """Whether the copy of a parent has lost all the public files that its original has."""
+        def public_files(directory: Entry) -> set[tuple[str, bytes]]:
+            return {(one.path_from(directory), one.content) for one in directory.files()
+                    if not one.marker and not one.is_behind_link()}
+
+        original = self.copied_from.pop(entry, None)
+        beside = public_files(original) if original else set()
+        return bool(beside) and not beside & public_files(entry.parent)
+
     def require_evidence(self) -> None:
         """No program can tell a copy from a namesake if its content is new, and so is everything
         beside it. The same goes for a parent that returns."""
@@ -326,7 +342,7 @@ class RandomFolder(Folder):
                 continue
             del self.evidence[entry]
             present = {one.content for one in entry.files() + entry.parent.children}
-            if entry not in seen or not present & contents:
+            if entry not in seen or not present & contents or self.looks_copied_alone(entry):
                 entry.doubt_holds()
 
     def delete_parent(self) -> None:
@@ -377,6 +393,8 @@ class RandomFolder(Folder):
         entry.holds = []
         if not keeps_name:
             entry.suspicions, entry.doubts = set(), entry.doubts & {UNPUBLISHED}
+        # If a program takes the target for a private directory, it must withdraw the entry.
+        entry.doubts.update(reason for above in parent.upward() for reason in above.suspicions)
         for reason in reasons:
             leaves_wildcard = '*' in reason.line.rsplit('/', 1)[-1] and is_known_target
             if reason is UNPUBLISHED or (keeps_name and not leaves_wildcard):
@@ -484,14 +502,25 @@ class RandomFolder(Folder):
             self.ignore(entry, entry.name)
 
     def delete_ignore_file(self) -> None:
+        """No program learns of an edit that is deleted before a scan. If the file is a copy that
+        no scan has seen, only the original's patterns hold the copied entries."""
         owner = self.choose([one for one in self.directories() if one.has_ignore_file])
+        if any(pattern.has_ended and pattern.may_apply for pattern in owner.patterns):
+            raise Impossible()
+        for twin in owner.patterns:
+            for entry in owner.walk():
+                if twin.original and not twin.homes and (twin,) in entry.holds:
+                    entry.holds.remove((twin,))
+                    entry.holds.append((twin.original, twin))
+                    entry.suspicions.update((twin.original, twin))
         (self.path(owner) / IGNORE).unlink()
         self.say('rm %s', self.path(owner) / IGNORE)
         owner.has_ignore_file = False
 
     def remove_pattern(self) -> None:
         pattern = self.choose([one for owner in self.directories() for one in owner.patterns
-                               if one.line in owner.lines and not one.has_ended])
+                               if one.line in owner.lines and not one.has_ended
+                               and not one.was_replaced])
         pattern.owner.lines.remove(pattern.line)
         self.save_lines(pattern.owner)
         pattern.has_ended = True
