@@ -67,7 +67,7 @@ static void add_entry(struct private_conversion *v, char *path,
     h.origin = strcmp(first, path) != 0 ? first : NULL;
     h.name = slash + 1;
     *slash = '\0';
-    private_records_add(v->records, path, &h);
+    (void)private_records_add(v->records, path, &h);
     free(owner);
     free(first);
     free(path);
@@ -79,12 +79,10 @@ static void add_unknown(struct private_conversion *v, char *path)
     char *slash = strrchr(path, '/');
 
     *slash = '\0';
-    private_records_add(v->records, path,
-                        &(struct private_entry){.name = slash + 1,
-                                                .type = PRIVATE_EITHER,
-                                                .owner = "",
-                                                .inside = "",
-                                                .origin = ""});
+    (void)private_records_add(v->records, path,
+                              &(struct private_entry){.name = slash + 1,
+                                                      .type = PRIVATE_EITHER,
+                                                      .origin = ""});
     free(path);
 }
 
@@ -357,7 +355,7 @@ static void store_records(const struct private_conversion *v)
             private_record_sample(record, dirfd(list));
             closedir(list);
         }
-        private_record_store(batch, PRIVATE_RECORDS, record, record);
+        private_record_store(batch, v->records, record, record);
     }
     profiledb_submit(v->db, batch);
 }
@@ -373,7 +371,7 @@ static int visit(struct profiledb *db, const char *prefix,
 static int convert(struct private_conversion *v)
 {
     if (visit(v->db, OLD_NESTED, convert_nested, v->db) < 0 ||
-        private_records_load(v->db, PRIVATE_RECORDS, &v->records) < 0 ||
+        private_records_load(v->db, NULL, &v->records) < 0 ||
         visit(v->db, OLD_ENTRY, convert_entry, v) < 0 ||
         visit(v->db, OLD_DIRECTORY, read_place, v) < 0 ||
         visit(v->db, FINDING, note_holding, v->holding) < 0) {

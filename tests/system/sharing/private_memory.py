@@ -151,6 +151,48 @@ def lost_nested(lab: Lab, anna: Client, bob: Client) -> None:
     check(share(anna, other) == {'album/b', 'album/d.raw'}, 'an unrelated one does not')
 
 
+def mistaken_heir(lab: Lab, anna: Client, bob: Client) -> None:
+    """The subdirectory has most files of the directory with the pattern."""
+    photos = ['trip/%d' % number for number in range(4)]
+    top = make(lab, ' '.join('home/' + path for path in ['a', 'trip/tax', *photos]),
+               {'home': '**/trip/tax'})
+    share(anna, top)
+    (top / 'home/.p2pignore').unlink()
+    shutil.copytree(top / 'home/trip', top / 'copy/trip')
+    (top / 'new').mkdir()
+    (top / 'home/trip').rename(top / 'new/trip')
+    public = {'home/a', *(parent + path for parent in ('copy/', 'new/') for path in photos)}
+    check(share(anna, top) == public, 'a subdirectory leaves a lost .p2pignore')
+    for parent in 'copy', 'new':
+        (top / parent / '.p2pignore').write_text('*.tmp\n')
+    check(share(anna, top) == public, "its new parents' patterns do not end the old one")
+    (top / 'home/.p2pignore').touch()
+    check(share(anna, top) == public | {'copy/trip/tax', 'new/trip/tax'}, 'only its owner does')
+
+
+def moved_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'trip/a trip/x', {'': 'x'})
+    check(share(anna, top / 'trip') == {'a'}, 'an enclosing pattern')
+    (top / '.p2pignore').write_text('')
+    anna.do('upload_file %s club --as trip --replace' % (top / 'trip').rename(top / 'italy'))
+    check(contents(anna, 'trip').keys() == {'a', 'x'}, 'a move brings no ended pattern back')
+
+
+def unplugged_original(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
+    share(anna, top)
+    anna.do('create_group family')
+    anna.do('upload_file %s family' % top)
+    (top / 'album/.p2pignore').unlink()
+    copy = shutil.copytree(top, lab.path('copy', 'top'))
+    away = top.rename(lab.path('away'))
+    anna.do('upload_file %s club --replace' % copy)
+    (away.rename(top) / 'album/new.raw').write_text('never scanned')
+    anna.do('upload_file %s family' % top)
+    check([row['name'] for row in anna.do('contents family top album')] == ['b'],
+          'a folder that only seemed to move keeps its last patterns for another group')
+
+
 def damaged_link(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a', {'': '*.raw'})
     album = Path(fill(lab.path('album'), {'b': 5, 'c.raw': 5}))
@@ -223,4 +265,5 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
 
 run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_held,
                       damaged_source, damaged_and_gone, lost_nested, damaged_link,
-                      damaged_enclosing, damaged_enclosing_update, lost_advice, replaced))
+                      damaged_enclosing, damaged_enclosing_update, lost_advice, replaced,
+                      mistaken_heir, moved_folder, unplugged_original))

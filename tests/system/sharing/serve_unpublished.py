@@ -9,6 +9,7 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import write
 from placelib import listed
+from profilelib import change
 from publishlib import contents
 from statuslib import entries, restart, shell
 
@@ -79,6 +80,25 @@ def parent_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     (top / '.office').rename(top / 'old')
     has_pay(top, anna)
     check('old--rota' in listed(anna) and 'old--pay' not in listed(anna), 'it is not forgotten')
+
+
+def never_sampled(lab: Lab, anna: Client, bob: Client) -> None:
+    """As after an upgrade, or if the files leave right after `unpublish`."""
+    top = serve(lab, anna)
+    for name in 'office--pay', 'menu':
+        anna.do('unpublish club ' + name)
+    has_pay(top, anna)
+    anna.stop()
+    check(change(anna, "DELETE FROM meta WHERE CAST(key AS TEXT) LIKE 'unlisted in %'") > 0,
+          'the samples')
+    (top / 'office').rename(top / '.office')
+    away = (top / 'menu').rename(lab.path('menu'))
+    anna.start()
+    has_pay(top, anna)
+    (top / '.office').rename(top / 'old')
+    away.rename(top / 'menu')
+    check(not has_pay(top, anna), 'a file that left with its parent is known by size and date')
+    check('menu' in listed(anna), 'one that left alone is served again')
 
 
 def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
@@ -171,4 +191,4 @@ def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced,
-                      among_others, by_admin, stays))
+                      among_others, by_admin, stays, never_sampled))

@@ -24,9 +24,8 @@
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
 #include "engine/local/rules/state.h"
-#include "engine/local/rules/unpublished_search.h"
+#include "engine/local/rules/unpublished_files.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -246,15 +245,15 @@ static enum leftout_cause look_into(struct rules *r,
 static void examine_unpublished(struct rules *r, const struct treewalk_entry *x,
                                 struct rules_facts *f, struct rules_match *m)
 {
-    const struct unpublished_file *file =
-        unpublished_search_match(r, x, rules_judge(f) != LEFTOUT_NONE);
+    const enum unpublished_match found =
+        unpublished_files_match(r, x, rules_judge(f) != LEFTOUT_NONE);
     bool is_published;
 
-    if (file == NULL || r->setup.hidden == HIDDEN_NONE) {
+    if (found == UNPUBLISHED_NONE || r->setup.hidden == HIDDEN_NONE) {
         return;
     }
     is_published = state_is_published(r, x->path);
-    if (!is_published && !file->is_inferred) {
+    if (!is_published && found == UNPUBLISHED_NAMED) {
         f->is_unpublished = true;
     } else if (f->ignored == PRIVACY_NONE && !f->is_moved &&
                !patterns_name(r, x->path, false)) {

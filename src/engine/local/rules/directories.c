@@ -70,16 +70,9 @@ const char *directories_inside(const struct rules *r, const char *absolute)
     return absolute[length] == '\0' ? "" : NULL;
 }
 
-bool directories_is_former(const struct rules *r, const char *absolute)
-{
-    return r->former_top != NULL && mounts_is_below(absolute, r->former_top) &&
-           !mounts_is_below(absolute, r->top);
-}
-
 bool directories_is_near(const struct rules *r, const char *absolute)
 {
-    bool is_near =
-        mounts_is_below(absolute, r->top) || directories_is_former(r, absolute);
+    bool is_near = mounts_is_below(absolute, r->top);
 
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
         is_near |= mounts_is_below(absolute, o->rules->top);

@@ -19,9 +19,7 @@ bool directories_is_new(const struct rules *r, const struct rules_directory *d);
 
 /* Returns an absolute path relative to the folder, or NULL if it is outside. */
 const char *directories_inside(const struct rules *r, const char *absolute);
-/* Whether a path lies where the folder was before it moved. */
-bool directories_is_former(const struct rules *r, const char *absolute);
-/* Whether it lies there, in the folder, or in an enclosing one. */
+/* Whether a path lies in the folder, or in an enclosing one. */
 bool directories_is_near(const struct rules *r, const char *absolute);
 /* Returns an O_PATH descriptor of the directory, or -1. */
 int directories_open_at(const struct rules *r, const char *absolute);

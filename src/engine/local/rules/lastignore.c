@@ -386,15 +386,20 @@ void lastignore_release(struct profiledb *db, const char *top)
     free(value);
 }
 
-bool lastignore_is_reused(struct profiledb *db, const char *top)
+bool lastignore_is_unrelated(struct profiledb *db, const char *from,
+                             const char *top)
 {
     uint8_t *value;
-    const struct stored_patterns s = load(db, top, &value);
-    const bool is_reused =
-        !fd_exists_in(top, IGNORE_FILE) && sample_is_gone(top, s.sample);
+    const bool is = sample_is_gone(top, load(db, from, &value).sample);
 
     free(value);
-    return is_reused;
+    return is;
+}
+
+bool lastignore_is_reused(struct profiledb *db, const char *top)
+{
+    return !fd_exists_in(top, IGNORE_FILE) &&
+           lastignore_is_unrelated(db, top, top);
 }
 
 struct closest_source {

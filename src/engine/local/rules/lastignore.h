@@ -35,6 +35,10 @@ int lastignore_fail_read(struct err *e);
  * them get them back through rules_inherit(). */
 void lastignore_release(struct profiledb *db, const char *top);
 
+/* Whether `top` certainly has none of the files that were sampled at `from`. */
+bool lastignore_is_unrelated(struct profiledb *db, const char *from,
+                             const char *top);
+
 /* Whether `top` has neither a .p2pignore nor any of its sampled files. */
 bool lastignore_is_reused(struct profiledb *db, const char *top);
 

@@ -20,12 +20,8 @@
 #include "util/text.h"
 #include "wire/ignore.h"
 
-/* A key continues with the directory. Once that has left its path, "//" and a
- * checksum of the text follow. */
-#define KEY_PREFIX "directory patterns "
-
 struct last_patterns {
-    char *key;          /* without KEY_PREFIX */
+    char *key;          /* without LASTNESTED_PREFIX */
     char *departed_key; /* the one that it gets when it leaves its path */
     char *text;
     struct buf sample;
@@ -64,7 +60,8 @@ static void on_row(void *rules, const struct profiledb_row *stored)
                        false};
     const char *text = unpack_text(&u);
 
-    row->key = mem_strdup((const char *)stored->key + strlen(KEY_PREFIX));
+    row->key =
+        mem_strdup((const char *)stored->key + strlen(LASTNESTED_PREFIX));
     row->text = mem_strdup(text != NULL ? text : ROW_UNKNOWN);
     row->departed_key =
         mem_printf("%s//%08x", row->key,
@@ -81,8 +78,8 @@ static const struct map *load_rows(struct rules *r)
         r->nested = map_new();
         r->nested_names = map_new();
         if (r->setup.db != NULL &&
-            profiledb_each(r->setup.db, PROFILEDB_META, KEY_PREFIX,
-                           strlen(KEY_PREFIX), on_row, r) < 0) {
+            profiledb_each(r->setup.db, PROFILEDB_META, LASTNESTED_PREFIX,
+                           strlen(LASTNESTED_PREFIX), on_row, r) < 0) {
             (void)lastignore_fail_read(&r->err);
         }
     }
@@ -126,20 +123,20 @@ static struct sample_match compare(const struct rules *r, const char *path,
     return n;
 }
 
-static bool resembles(const struct rules *r, const struct rules_directory *d,
-                      const struct last_patterns *row)
+static bool resembles(const struct sample_match *n)
 {
-    const struct sample_match n = compare(r, d->absolute, row);
-
-    return n.equal > 0 && 2 * n.present > n.all;
+    return n->equal > 0 && 2 * n->present > n->all;
 }
 
-bool lastnested_resembles(struct rules *r, const char *path,
-                          const struct rules_directory *d)
+/* A subdirectory that has moved out may have most of the sampled files. */
+bool lastnested_is_same(struct rules *r, const char *path,
+                        const struct rules_directory *d)
 {
     const struct last_patterns *row = map_get_text(load_rows(r), path);
+    const struct sample_match n =
+        row != NULL ? compare(r, d->absolute, row) : (struct sample_match){0};
 
-    return row != NULL && resembles(r, d, row);
+    return resembles(&n) && !sample_lacks_top_files(&n);
 }
 
 bool lastnested_is_in_place(struct rules *r, const char *path)
@@ -175,12 +172,14 @@ static size_t path_length(const struct last_patterns *row)
 static bool is_source(const struct rules *r, const struct rules_directory *d,
                       const struct last_patterns *row, const struct map *among)
 {
-    if (among != NULL) {
-        return map_get(among, row->key, path_length(row)) != NULL &&
-               resembles(r, d, row);
+    struct sample_match n;
+
+    if (among != NULL && map_get(among, row->key, path_length(row)) == NULL) {
+        return false;
     }
-    return resembles(r, d, row) &&
-           (has_departed(row) || !fd_exists_in(row->key, IGNORE_FILE));
+    n = compare(r, d->absolute, row);
+    return resembles(&n) && (among != NULL || has_departed(row) ||
+                             !fd_exists_in(row->key, IGNORE_FILE));
 }
 
 /* Returns the row of the directory that `d` was moved or copied from, or NULL.
@@ -259,7 +258,7 @@ void lastnested_store_text_of(struct profiledb *db, const char *path,
 
     buf_init(&sample, PACK_MAX);
     sample_take(files, &sample);
-    store(db, mem_printf(KEY_PREFIX "%s", path), text, &sample);
+    store(db, mem_printf(LASTNESTED_PREFIX "%s", path), text, &sample);
     buf_close(&sample);
 }
 
@@ -275,10 +274,12 @@ static void store_departed(const struct rules *r,
                            const struct last_patterns *row)
 {
     if (buf_length(&row->sample) > 0) {
-        store(r->setup.db, mem_printf(KEY_PREFIX "%s", row->departed_key),
-              row->text, &row->sample);
+        store(r->setup.db,
+              mem_printf(LASTNESTED_PREFIX "%s", row->departed_key), row->text,
+              &row->sample);
     }
-    metarow_set(r->setup.db, mem_printf(KEY_PREFIX "%s", row->key), NULL);
+    metarow_set(r->setup.db, mem_printf(LASTNESTED_PREFIX "%s", row->key),
+                NULL);
 }
 
 void lastnested_store_directory(struct rules *r,
@@ -292,8 +293,8 @@ void lastnested_store_directory(struct rules *r,
     /* A later walk may still need the old sample, to find a moved directory. */
     if (is_sampled && (!is_search || sample_is_current(dir, &old->sample))) {
         if (!text_equal(old->text, text)) {
-            store(r->setup.db, mem_printf(KEY_PREFIX "%s", d->absolute), text,
-                  &old->sample);
+            store(r->setup.db, mem_printf(LASTNESTED_PREFIX "%s", d->absolute),
+                  text, &old->sample);
         }
     } else if (dir >= 0) {
         lastnested_store_text(r->setup.db, d->absolute, text);

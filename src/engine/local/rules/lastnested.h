@@ -7,6 +7,10 @@
 
 #include "engine/local/rules/rules_internal.h"
 
+/* A key continues with the directory. Once that has left its path, "//" and a
+ * checksum of the text follow. */
+#define LASTNESTED_PREFIX "directory patterns "
+
 void lastnested_close(struct rules *r);
 
 /* The text for a subdirectory that has no usable file: NULL if there is none,
@@ -18,10 +22,11 @@ const char *lastnested_recall(struct rules *r, const struct rules_directory *d);
 char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
                              const struct map *among);
 
-/* Whether `d` has most of the files that the directory at `path` had. */
-bool lastnested_resembles(struct rules *r, const char *path,
-                          const struct rules_directory *d);
-/* Returns the name under which lastnested_resembles() knows the directory once
+/* Whether `d` has most of the files that the directory at `path` had, and not
+ * only those of its subdirectories. */
+bool lastnested_is_same(struct rules *r, const char *path,
+                        const struct rules_directory *d);
+/* Returns the name under which lastnested_is_same() knows the directory once
  * it has left `path`, or "". It contains "//", and lasts as long as the rules.
  */
 const char *lastnested_departed_name(struct rules *r, const char *path);

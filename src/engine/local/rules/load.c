@@ -9,11 +9,12 @@
 #include "engine/local/rules/enclosing.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/moved.h"
 #include "engine/local/rules/moved_store.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/ruleset.h"
 #include "engine/local/rules/secrets.h"
-#include "engine/local/rules/unpublished_search.h"
+#include "engine/local/rules/unpublished_files.h"
 
 struct rules *rules_load(const char *top, const struct rules_setup *setup)
 {
@@ -24,7 +25,7 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
         enclosing_open(r);
     }
     if (setup->db != NULL && setup->group != NULL &&
-        unpublished_search_open(r) < 0) {
+        unpublished_files_open(r) < 0) {
         (void)lastignore_fail_read(&r->err);
     }
     return r;
@@ -46,10 +47,17 @@ void rules_store_patterns(struct rules *r, bool is_whole)
         return;
     }
     if (sees_files) {
+        moved_take_from_outers(r);
+    }
+    /* After a failed read, some old records may be unknown. */
+    if (sees_files && r->err.code != P2P_EIO) {
         /* A moved entry leaves one row and enters another, in one commit. */
         r->batch = profiledb_batch_new();
-        unpublished_search_store(r, is_whole);
-        moved_store(r, is_whole, is_search);
+        if (r->unpublished != NULL) {
+            unpublished_files_store(r, is_search);
+            moved_store(r, r->unpublished->records, is_whole, is_search);
+        }
+        moved_store(r, r->records, is_whole, is_search);
         profiledb_submit(r->setup.db, r->batch);
         r->batch = NULL;
     }

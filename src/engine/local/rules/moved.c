@@ -12,7 +12,6 @@
 #include "engine/local/rules/moved_pattern.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
-#include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/state.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -39,14 +38,14 @@ static void assume_hidden(struct rules *r, char *line)
         return;
     }
     parent = directories_parent(r, path);
-    (void)map_put_text(r->spelled_names, path + parent->prefix, r);
+    (void)map_put_text(r->records->other_names, path + parent->prefix, r);
     if (directories_exists(r, parent->absolute)) {
         return;
     }
     (void)map_put_text(r->doubts, parent->path, r->doubts);
     if (state_is_published(r, parent->path)) {
         h.name = path + parent->prefix;
-        private_records_add(r->records, parent->absolute, &h);
+        (void)private_records_add(r->records, parent->absolute, &h);
     }
 }
 
@@ -57,7 +56,7 @@ struct private_records *moved_records(struct rules *r)
     if (r->records != NULL) {
         return r->records;
     }
-    if (private_records_load(r->setup.db, PRIVATE_RECORDS, &r->records) < 0) {
+    if (private_records_load(r->setup.db, NULL, &r->records) < 0) {
         (void)lastignore_fail_read(&r->err);
     }
     text = mem_strdup(r->setup.remembers ? r->root->text : NULL);
@@ -68,35 +67,32 @@ struct private_records *moved_records(struct rules *r)
     return r->records;
 }
 
-/* ---- Recording ----------------------------------------------------------- */
+/* ---- Matching ------------------------------------------------------------ */
 
 /* `h` lacks its name and type. Returns the recorded copy. */
 static const struct private_entry *record(struct rules *r, const char *path,
                                           bool is_directory,
                                           struct private_entry h)
 {
-    const char *directory = directories_parent(r, path)->absolute;
-
     h.name = plain_last_name(path);
     h.type = is_directory ? PRIVATE_DIRECTORY : PRIVATE_FILE;
-    return private_record_add(private_record_get(r->records_now, directory),
-                              &h);
+    return private_records_note(r->records,
+                                directories_parent(r, path)->absolute, &h);
 }
 
-void moved_remember(struct rules *r, struct rules_directory *owner,
-                    const char *path, bool is_directory,
-                    const struct ignore_hit *hit)
+/* Whether a '!' line in this folder or an enclosing one names the entry. */
+static bool is_named(struct rules *r, const char *path, bool is_directory)
 {
-    if (r->setup.db != NULL) {
-        (void)record(
-            r, path, is_directory,
-            (struct private_entry){.is_wildcard = hit->has_wildcard_name,
-                                   .owner = owner->absolute,
-                                   .inside = path + owner->prefix});
-    }
-}
+    bool is = patterns_name(r, path, is_directory);
 
-/* ---- Matching ------------------------------------------------------------ */
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        char *outer_path = mem_join(o->inside, path);
+
+        is = is || patterns_name(o->rules, outer_path, is_directory);
+        free(outer_path);
+    }
+    return is;
+}
 
 /* A '!' line with a wildcard counts only if it is about the new path. One such
  * as "!*.jpg" has not included the entry at its origin either. */
@@ -106,11 +102,10 @@ static bool is_included(struct rules *r, const struct private_entry *h,
 {
     const char *inside = directories_inside(r, origin);
 
-    if (patterns_name(r, path, is_directory)) {
+    if (is_named(r, path, is_directory)) {
         return true;
     }
-    if (directories_inside(r, h->owner) == NULL &&
-        !directories_is_former(r, h->owner)) {
+    if (directories_inside(r, h->owner) == NULL) {
         return m->is_included &&
                !m->is_traversed; /* another folder's pattern */
     }
@@ -122,29 +117,20 @@ static bool match_entry(struct rules *r, struct private_entry *h,
                         const char *path, bool is_directory,
                         struct rules_match *m)
 {
-    const bool is_same_place =
-        !h->record->has_departed &&
-        strcmp(h->record->path, directories_parent(r, path)->absolute) == 0;
+    const bool is_same_place = moved_evidence_is_at(r, h, path);
     char *absolute, *origin;
     struct moved_pattern pattern;
     bool is_wanted, is_held;
 
-    if (h->type == (is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY)) {
+    if (h->type == (is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY) ||
+        !moved_evidence_find(r, r->records, h, path)) {
         return false;
-    }
-    if (!is_same_place) {
-        const enum moved_evidence evidence = moved_evidence_find(r, h, path);
-
-        if (evidence == EVIDENCE_NONE) {
-            return false;
-        }
-        h->is_found |= evidence == EVIDENCE_CONTENT;
     }
     absolute = mem_join(r->top, path);
     origin = h->origin != NULL ? mem_strdup(h->origin)
                                : mem_join(h->record->path, h->name);
     is_wanted = is_included(r, h, origin, path, is_directory, m);
-    h->is_released |= is_wanted && is_same_place && h->origin != NULL;
+    h->has_ended |= is_wanted && is_same_place && h->origin != NULL;
     /* At its origin, the patterns alone decide. */
     is_held = !is_wanted && strcmp(absolute, origin) != 0 &&
               moved_pattern_find(r, h, path, &pattern);
@@ -179,42 +165,90 @@ static bool match_damaged(struct rules *r, const char *path, bool is_directory,
         return false;
     }
     r->needs_previous = true;
-    m->origin =
-        record(r, path, is_directory,
-               (struct private_entry){.owner = "", .inside = "", .origin = ""})
-            ->origin;
+    m->origin = "";
+    (void)record(r, path, is_directory, (struct private_entry){.origin = ""});
     return true;
 }
 
-/* Where a pattern has matched an entry, the patterns alone decide. And each
- * scan meets the same public namesakes, so those must be quick. */
-static bool needs_no_comparison(struct rules *r, const char *path)
+static bool match_any(struct rules *r, const char *path, bool is_directory,
+                      struct rules_match *m)
 {
-    const struct private_record *own = map_get_text(
-        r->records->present, directories_parent(r, path)->absolute);
-    const struct private_entry *h =
-        own != NULL ? map_get_text(own->entries, plain_last_name(path)) : NULL;
+    struct private_entry *h = moved_evidence_list(r, moved_records(r), path);
 
-    return h != NULL ? h->origin == NULL : public_namesakes_is_current(r, path);
+    while (h != NULL && !match_entry(r, h, path, is_directory, m)) {
+        h = h->next_namesake;
+    }
+    return h != NULL;
 }
 
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m)
 {
-    const struct private_records *all = moved_records(r);
-    struct private_entry *h = map_get_text(all->names, plain_last_name(path));
-
-    if (h != NULL && needs_no_comparison(r, path)) {
-        h = NULL;
-    }
-    for (; h != NULL; h = h->next_namesake) {
-        if (match_entry(r, h, path, is_directory, m)) {
-            return true;
-        }
-    }
-    if (all->has_damage && match_damaged(r, path, is_directory, m)) {
+    if (match_any(r, path, is_directory, m) ||
+        (r->records->has_damage && match_damaged(r, path, is_directory, m))) {
         return true;
     }
-    public_namesakes_note(r, path, is_directory);
+    pack_text(&r->public_paths, path);
     return false;
+}
+
+/* ---- Recording ----------------------------------------------------------- */
+
+/* A moved entry stays tied to its first pattern, even if another one matches it
+ * here. That other one may be a lost file's, which a directory has inherited
+ * only because it resembles the owner. */
+void moved_remember(struct rules *r, struct rules_directory *owner,
+                    const char *path, bool is_directory,
+                    const struct ignore_hit *hit)
+{
+    struct rules_match unused = {0};
+    struct private_entry *known;
+    bool is_moved;
+
+    if (r->setup.db == NULL) {
+        return;
+    }
+    known = private_records_find(moved_records(r),
+                                 directories_parent(r, path)->absolute,
+                                 plain_last_name(path));
+    if (known != NULL) {
+        is_moved = known->origin != NULL &&
+                   match_entry(r, known, path, is_directory, &unused);
+    } else {
+        is_moved = owner->is_remembered && owner->parent != NULL &&
+                   match_any(r, path, is_directory, &unused);
+    }
+    if (!is_moved) {
+        (void)record(
+            r, path, is_directory,
+            (struct private_entry){.is_wildcard = hit->has_wildcard_name,
+                                   .owner = owner->absolute,
+                                   .inside = path + owner->prefix});
+    }
+}
+
+static void take_record(struct private_records *all,
+                        const struct private_record *from)
+{
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(from->entries, &cursor, NULL, NULL)) != NULL) {
+        (void)private_records_note(all, from->path, h);
+    }
+}
+
+void moved_take_from_outers(struct rules *r)
+{
+    struct private_records *all = moved_records(r);
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        const struct map *met = moved_records(o->rules)->met;
+        const struct private_record *from;
+        size_t cursor = 0;
+
+        while ((from = map_next(met, &cursor, NULL, NULL)) != NULL) {
+            take_record(all, from);
+        }
+    }
 }

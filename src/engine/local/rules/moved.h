@@ -27,4 +27,8 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m);
 
+/* Load the records, and add what the patterns of the enclosing folders have
+ * hidden in this walk. */
+void moved_take_from_outers(struct rules *r);
+
 #endif /* P2P_ENGINE_RULES_MOVED_H */

@@ -9,6 +9,7 @@
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
+#include "engine/local/rules/plain.h"
 #include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/sample.h"
 #include "engine/local/rules/state.h"
@@ -23,6 +24,7 @@ enum { MISSING_MAX = 32 };
 /* A recorded entry, and the directory in which a namesake has been met. */
 struct evidence {
     struct rules *r;
+    const struct private_records *all;
     const struct private_entry *h;
     const struct private_record *record;
     int dir;
@@ -193,7 +195,8 @@ static bool has_same_files(const struct evidence *c,
     if (!c->is_new_directory || (c->own.all > 0 && c->own.present == 0)) {
         return false;
     }
-    return 2 * n->equal > n->present && has_neighbours(c);
+    return 2 * n->equal > n->present && has_neighbours(c) &&
+           !sample_lacks_top_files(n);
 }
 
 /* The comparison of a record with thousands of entries serves all of them. */
@@ -248,6 +251,15 @@ static bool has_left_wildcard(const struct evidence *c)
     return has;
 }
 
+/* An unpublished file that left before its neighbours were sampled counts as
+ * gone with its directory, but that directory is still published. */
+static bool has_returned_alone(const struct evidence *c,
+                               const struct rules_directory *d)
+{
+    return c->all->is_for_group && c->neighbours.all == 0 &&
+           !c->is_new_directory && strcmp(d->absolute, c->record->path) == 0;
+}
+
 static bool fits_new_entry(const struct evidence *c,
                            const struct rules_directory *d)
 {
@@ -257,7 +269,7 @@ static bool fits_new_entry(const struct evidence *c,
     const bool is_first = is_first_look(c->r, c->record);
     enum former_place old;
 
-    if (is_first && has_left_wildcard(c)) {
+    if ((is_first && has_left_wildcard(c)) || has_returned_alone(c, d)) {
         return false;
     }
     if (has_same_files(c, entries) || is_pruned_copy(c, d)) {
@@ -269,7 +281,8 @@ static bool fits_new_entry(const struct evidence *c,
     }
     old = examine_old_place(c);
     if (old == PLACE_LACKS_ENTRY) { /* the entry was moved by itself */
-        return c->own.equal > 0 && !c->h->is_wildcard;
+        return (c->own.equal > 0 && !c->h->is_wildcard) ||
+               (is_first && c->all->is_for_group);
     }
     return old == PLACE_IS_GONE;
 }
@@ -305,24 +318,56 @@ static bool has_public_content(struct rules *r, const struct private_entry *h,
     return !may_be_own && public_namesakes_has_content(r, path, is_suspect);
 }
 
-enum moved_evidence moved_evidence_find(struct rules *r,
-                                        const struct private_entry *h,
-                                        const char *path)
+bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
+                          const char *path)
+{
+    return !h->record->has_departed &&
+           strcmp(h->record->path, directories_parent(r, path)->absolute) == 0;
+}
+
+bool moved_evidence_find(struct rules *r, const struct private_records *all,
+                         struct private_entry *h, const char *path)
 {
     const struct rules_directory *d = directories_parent(r, path);
-    const bool is_published = state_is_in_previous(r, path);
-    struct evidence c = {.r = r, .h = h, .record = h->record};
-    bool fits;
+    struct evidence c = {.r = r, .all = all, .h = h, .record = h->record};
+    bool fits, has_own;
 
+    if (h->has_ended || moved_evidence_is_at(r, h, path)) {
+        return !h->has_ended;
+    }
     c.dir = directories_open_at(r, d->absolute);
     c.is_new_directory = directories_is_new(r, d);
     c.own = sample_compare_at(c.dir, &h->sample);
     c.neighbours = sample_compare_at(c.dir, &h->record->neighbours);
-    fits = is_published ? fits_published_entry(&c) : fits_new_entry(&c, d);
+    fits = state_is_in_previous(r, path) ? fits_published_entry(&c)
+                                         : fits_new_entry(&c, d);
     fd_close(c.dir);
-    if (!fits || public_namesakes_has(r, path, c.own.equal > 0) ||
-        has_public_content(r, h, path, c.own.equal == 0)) {
-        return EVIDENCE_NONE;
+    has_own = c.own.equal > 0;
+    if (!fits || public_namesakes_has(r, all, path, has_own) ||
+        has_public_content(r, h, path, !has_own)) {
+        return false;
     }
-    return c.own.equal > 0 ? EVIDENCE_CONTENT : EVIDENCE_SUSPECT;
+    h->is_found |= has_own;
+    return true;
+}
+
+/* At an entry's origin, the patterns alone decide. And each scan meets the same
+ * public namesakes, so those must be quick. */
+struct private_entry *moved_evidence_list(struct rules *r,
+                                          const struct private_records *all,
+                                          const char *path)
+{
+    const char *name = plain_last_name(path);
+    struct private_entry *first = map_get_text(all->names, name);
+    const struct private_entry *own;
+
+    if (first == NULL) {
+        return NULL;
+    }
+    own =
+        private_records_find(all, directories_parent(r, path)->absolute, name);
+    if (own != NULL) {
+        return own->origin != NULL ? first : NULL;
+    }
+    return public_namesakes_is_current(r, all, path) ? NULL : first;
 }

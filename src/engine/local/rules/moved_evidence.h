@@ -8,15 +8,15 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
-enum moved_evidence {
-    EVIDENCE_NONE,
-    EVIDENCE_SUSPECT, /* its place fits, but none of its own content does */
-    EVIDENCE_CONTENT,
-};
-
-/* Whether the entry at `path`, which has the name of `h`, is `h`. */
-enum moved_evidence moved_evidence_find(struct rules *r,
-                                        const struct private_entry *h,
-                                        const char *path);
+/* Returns the list of the recorded entries that `path` could be, or NULL. */
+struct private_entry *moved_evidence_list(struct rules *r,
+                                          const struct private_records *all,
+                                          const char *path);
+/* Whether `h`, which has the name of `path`, is recorded at that very path. */
+bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
+                          const char *path);
+/* Whether the entry at `path` is `h`. Sets h->is_found. */
+bool moved_evidence_find(struct rules *r, const struct private_records *all,
+                         struct private_entry *h, const char *path);
 
 #endif /* P2P_ENGINE_RULES_MOVED_EVIDENCE_H */

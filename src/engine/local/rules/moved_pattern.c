@@ -36,19 +36,6 @@ static bool has_path(const struct private_entry *h)
     return *h->owner != '\0' && strstr(h->owner, "//") == NULL;
 }
 
-/* The owner's path, which changes when the whole folder moves. */
-static const char *owner_of(struct rules *r, const struct private_entry *h)
-{
-    const char *inside;
-
-    if (!has_path(h) || !directories_is_former(r, h->owner)) {
-        return h->owner;
-    }
-    inside = h->owner + strlen(r->former_top);
-    inside += *inside == '/';
-    return directories_get(r, inside, strlen(inside))->absolute;
-}
-
 /* Returns the directory at the owner's path, with its patterns. */
 static const struct rules_directory *load_owner(struct rules *r,
                                                 const char *owner)
@@ -67,60 +54,72 @@ static const struct rules_directory *load_owner(struct rules *r,
     return other->root;
 }
 
-/* Another directory may have taken the owner's name. */
-static bool is_in_place(struct rules *r, const char *owner)
+/* Whether `d` is the owner after a move or a copy, whatever its patterns are.
+ */
+static bool is_successor(struct rules *r, const struct private_entry *h,
+                         const struct rules_directory *d)
 {
-    return strcmp(owner, r->top) == 0 || lastnested_is_in_place(r, owner);
+    const bool is_foreign = directories_inside(r, h->owner) == NULL;
+    const bool is_new = d == r->root ? is_foreign && !rules_were_stored(r)
+                                     : directories_is_new(r, d);
+
+    return is_new && d->text != NULL && lastnested_is_same(r, h->owner, d);
 }
 
-/* Whether the owner has been moved or copied to a place above `path`, and its
- * .p2pignore edited there. */
-static bool is_edited_above(struct rules *r, const struct private_entry *h,
-                            const char *path)
+/* The lines of a lost file do not count, since a directory may have inherited
+ * them by mistake. */
+static bool has_written_line(const struct rules_directory *d,
+                             const struct private_entry *h)
 {
-    const bool is_foreign = directories_inside(r, owner_of(r, h)) == NULL;
+    return !d->is_remembered && find_line(d, h) != NULL;
+}
 
-    for (const struct rules_directory *d = directories_parent(r, path);
-         d != NULL; d = d->parent) {
-        const bool is_new = d == r->root ? is_foreign && !rules_were_stored(r)
-                                         : directories_is_new(r, d);
+/* Another directory may have taken the owner's name. */
+static bool is_at_its_path(struct rules *r, const struct private_entry *h)
+{
+    return strcmp(h->owner, r->top) == 0 ||
+           has_written_line(load_owner(r, h->owner), h) ||
+           lastnested_is_in_place(r, h->owner);
+}
 
-        if (is_new && has_file(d) && lastnested_resembles(r, h->owner, d)) {
-            return true;
+/* Returns the directory that has the pattern of `h` or has dropped it, or NULL
+ * if that is unknown. */
+static const struct rules_directory *
+find_owner(struct rules *r, const struct private_entry *h, const char *path)
+{
+    const struct rules_directory *owner = NULL, *successor = NULL;
+
+    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
+         d = d->parent) {
+        if (has_written_line(patterns_load(r, d), h)) {
+            return d;
         }
+        successor = is_successor(r, h, d) ? d : successor;
     }
-    return false;
+    if (has_path(h) && is_at_its_path(r, h)) {
+        owner = load_owner(r, h->owner);
+    }
+    /* The owner still has the pattern, so the entry's directory was moved out
+     * of it, however much its new parent resembles the owner. */
+    if (owner != NULL && find_line(owner, h) != NULL &&
+        !directories_exists(r, h->record->path)) {
+        return owner;
+    }
+    return successor != NULL ? successor : owner;
 }
 
 bool moved_pattern_find(struct rules *r, const struct private_entry *h,
                         const char *path, struct moved_pattern *out)
 {
-    const struct rules_directory *owner;
+    const struct rules_directory *d =
+        *h->inside != '\0' ? find_owner(r, h, path) : NULL;
 
-    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
-         d = d->parent) {
-        *out = (struct moved_pattern){d->absolute,
-                                      find_line(patterns_load(r, d), h)};
-        if (out->line != NULL) {
-            return true;
-        }
-    }
-    out->owner = owner_of(r, h);
-    if (!has_path(h)) {
-        return !is_edited_above(r, h, path);
-    }
-    owner = load_owner(r, out->owner);
-    out->line = find_line(owner, h);
-    /* The owner still has the pattern, so the entry's directory was moved out
-     * of it, however much its new parent resembles the owner. */
-    if (out->line != NULL && has_file(owner) &&
-        !directories_exists(r, h->record->path)) {
+    if (d == NULL) {
+        *out = (struct moved_pattern){h->owner, NULL};
         return true;
     }
-    if (is_edited_above(r, h, path)) {
-        return false;
-    }
-    return out->line != NULL || !has_file(owner) || !is_in_place(r, out->owner);
+    *out = (struct moved_pattern){d->absolute, find_line(d, h)};
+    return out->line != NULL || !has_file(d);
 }
 
 /* Returns the new directories with patterns that the finished walk has met. */
@@ -145,40 +144,32 @@ static const struct map *list_new_owners(struct rules *r)
 static const struct rules_directory *
 find_new_owner(struct rules *r, const struct private_entry *h)
 {
-    const struct rules_directory *d, *edited = NULL;
+    const struct rules_directory *d, *successor = NULL;
     size_t cursor = 0;
 
     while ((d = map_next(list_new_owners(r), &cursor, NULL, NULL)) != NULL) {
-        if (find_line(d, h) != NULL) {
+        if (has_written_line(d, h)) {
             return d;
         }
-        if (has_file(d) && lastnested_resembles(r, h->owner, d)) {
-            edited = d;
-        }
+        successor = is_successor(r, h, d) ? d : successor;
     }
-    return edited;
+    return successor;
 }
 
-static bool is_at(struct rules *r, const char *owner,
-                  const struct private_entry *h)
+bool moved_pattern_follow(struct rules *r, struct private_entry *h)
 {
-    const struct rules_directory *d = load_owner(r, owner);
-
-    return (has_file(d) && find_line(d, h) != NULL) || is_in_place(r, owner);
-}
-
-const char *moved_pattern_follow(struct rules *r, const struct private_entry *h)
-{
-    const char *owner = owner_of(r, h);
     const struct rules_directory *d;
 
-    if (directories_inside(r, owner) == NULL) {
-        return owner;
+    if (directories_inside(r, h->owner) == NULL) {
+        return true;
     }
-    d = has_path(h) && is_at(r, owner, h) ? load_owner(r, owner)
-                                          : find_new_owner(r, h);
+    d = has_path(h) && is_at_its_path(r, h) ? load_owner(r, h->owner)
+                                            : find_new_owner(r, h);
     if (d == NULL) {
-        return has_path(h) ? lastnested_departed_name(r, h->owner) : owner;
+        h->owner =
+            has_path(h) ? lastnested_departed_name(r, h->owner) : h->owner;
+        return true;
     }
-    return has_file(d) && find_line(d, h) == NULL ? NULL : d->absolute;
+    h->owner = d->absolute;
+    return find_line(d, h) != NULL || !has_file(d);
 }

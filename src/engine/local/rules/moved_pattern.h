@@ -17,9 +17,8 @@ struct moved_pattern {
 bool moved_pattern_find(struct rules *r, const struct private_entry *h,
                         const char *path, struct moved_pattern *out);
 
-/* Returns the owner to store for `h` after a walk, which may have met that
- * directory under a new name. Returns NULL if the pattern has ended. */
-const char *moved_pattern_follow(struct rules *r,
-                                 const struct private_entry *h);
+/* Update the owner of `h` after a walk, which may have met that directory under
+ * a new name. Returns false if the pattern has ended. */
+bool moved_pattern_follow(struct rules *r, struct private_entry *h);
 
 #endif /* P2P_ENGINE_RULES_MOVED_PATTERN_H */

@@ -7,33 +7,43 @@
 #include <string.h>
 
 #include "engine/local/rules/directories.h"
-#include "engine/local/rules/moved.h"
 #include "engine/local/rules/moved_pattern.h"
-#include "engine/local/rules/public_namesakes.h"
+#include "engine/local/rules/plain.h"
 #include "engine/local/rules/sample.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 
-/* Note where the patterns are now, and drop the entries whose pattern has
- * ended. An entry at its origin has just been matched, or checked. */
-static void follow_owners(struct rules *r, struct private_record *record,
-                          bool is_present)
+struct record_update {
+    struct rules *r;
+    struct private_records *all;
+    bool is_search;
+};
+
+/* Note where the patterns are now, and write the record. An entry at its origin
+ * has just been matched, or checked. */
+static void store(const struct record_update *u, struct private_record *record,
+                  const struct private_record *old)
 {
     struct private_entry *h;
     size_t cursor = 0;
 
-    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
-        if (h->origin != NULL || !is_present) {
-            h->owner = moved_pattern_follow(r, h);
-        }
-        if (h->owner == NULL) {
-            private_record_remove(record, h);
+    while (u->is_search &&
+           (h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (h->origin != NULL || record->has_departed) {
+            h->has_ended |= h->is_found || !moved_pattern_follow(u->r, h);
         }
     }
+    private_record_store(u->r->batch, u->all, record, old);
 }
 
-/* ---- Departures ---------------------------------------------------------- */
+static bool is_private_name(const struct private_records *all, const char *name)
+{
+    return map_get_text(all->names, name) != NULL ||
+           map_get_text(all->other_names, name) != NULL;
+}
+
+/* ---- One directory ------------------------------------------------------- */
 
 /* Whether any sampled file shows that this is still the recorded directory. */
 static bool has_sampled_file(int dir, const struct private_record *old)
@@ -50,9 +60,9 @@ static bool has_sampled_file(int dir, const struct private_record *old)
     return h != NULL;
 }
 
-/* Keep the samples of the entries that have gone to an unknown place. Moving a
- * file away from a wildcard publishes it, unless its directory moves too. */
-static void store_departed(struct rules *r, int dir,
+/* Keep the samples of the entries that have gone to an unknown place. A file
+ * that leaves a wildcard or a served directory by itself is forgotten. */
+static void store_departed(const struct record_update *u, int dir,
                            const struct private_record *old)
 {
     struct private_record *departed = private_record_new(old->path);
@@ -67,153 +77,110 @@ static void store_departed(struct rules *r, int dir,
         has_sample = buf_length(&old->neighbours) > 0;
     }
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        if (!h->is_found &&
-            (is_whole || (!h->is_wildcard && !private_entry_exists(h, dir)))) {
+        const bool may_leave_alone = !h->is_wildcard && !u->all->is_for_group;
+
+        if (!h->is_found && !h->has_ended &&
+            (is_whole || (may_leave_alone && !private_entry_exists(h, dir)))) {
             has_sample |= buf_length(&h->sample) > 0;
             (void)private_record_add(departed, h);
         }
     }
     if (has_sample) {
-        follow_owners(r, departed, false);
-        private_record_store(r->batch, PRIVATE_RECORDS, departed, NULL);
+        store(u, departed, NULL);
     }
     private_record_free(departed);
 }
 
-/* Update a record whose directory the walk cannot have met. */
-static void revise(struct rules *r, const struct private_record *old)
+/* Whether an entry that the walk has not met stays recorded. The walk may have
+ * skipped it. */
+static bool stays(const struct record_update *u, int dir,
+                  const struct private_entry *h)
 {
-    struct private_record *now = private_record_new(old->path);
-    const struct private_entry *h;
-    size_t cursor = 0;
+    const char *inside = directories_inside(u->r, h->record->path);
+    char *path;
+    bool has_pattern;
 
-    now->has_departed = old->has_departed;
-    now->mtime_ns = old->mtime_ns;
-    now->ctime_ns = old->ctime_ns;
-    sample_copy(&now->neighbours, &old->neighbours);
-    while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        if (!h->is_found || !old->has_departed) {
-            (void)private_record_add(now, h);
-        }
+    if (h->has_ended || (u->is_search && !private_entry_exists(h, dir))) {
+        return false;
     }
-    follow_owners(r, now, false);
-    private_record_store(r->batch, PRIVATE_RECORDS, now, old);
-    private_record_free(now);
-}
-
-/* Revise this folder's departed records. If the folder has moved, any record
- * may name its former path as the owner. */
-static void revise_absent(struct rules *r, const struct map *records)
-{
-    const struct private_record *record;
-    size_t cursor = 0;
-
-    while ((record = map_next(records, &cursor, NULL, NULL)) != NULL) {
-        const bool is_due = directories_inside(r, record->path) != NULL
-                                ? record->has_departed
-                                : r->former_top != NULL;
-
-        if (is_due && !record->is_damaged) {
-            revise(r, record);
-        }
+    if (h->type == PRIVATE_NEITHER) {
+        return is_private_name(u->all, h->name);
     }
-}
-
-/* ---- One directory ------------------------------------------------------- */
-
-/* Whether an entry that the walk has not hidden stays recorded. The walk may
- * have skipped it. */
-static bool is_still_hidden(struct rules *r, int dir,
-                            const struct private_entry *h)
-{
-    const char *inside = directories_inside(r, h->record->path);
-    char *path =
-        *inside != '\0' ? mem_join(inside, h->name) : mem_strdup(h->name);
-    const bool is = !h->is_released && private_entry_exists(h, dir) &&
-                    moved_pattern_find(r, h, path, &(struct moved_pattern){0});
-
+    path = *inside != '\0' ? mem_join(inside, h->name) : mem_strdup(h->name);
+    has_pattern = moved_pattern_find(u->r, h, path, &(struct moved_pattern){0});
     free(path);
-    return is;
+    return has_pattern || !u->is_search;
 }
 
-static void take_over(struct rules *r, int dir, struct private_record *now,
-                      const struct private_record *old, bool is_search)
+/* `old` has the entries or the namesakes of the stored record, and `met` the
+ * same kind of `now`. */
+static void take_over(const struct record_update *u, int dir,
+                      struct private_record *now, const struct map *met,
+                      const struct map *old)
 {
     const struct private_entry *h;
     size_t cursor = 0;
 
-    now->mtime_ns = old->mtime_ns;
-    now->ctime_ns = old->ctime_ns;
-    sample_copy(&now->neighbours, &old->neighbours);
-    while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        struct private_entry *met = map_get_text(now->entries, h->name);
+    while ((h = map_next(old, &cursor, NULL, NULL)) != NULL) {
+        struct private_entry *same = map_get_text(met, h->name);
 
-        /* A moved entry stays tied to its first pattern, even if another one
-         * matches it here. */
-        if (met != NULL && met->origin == NULL && h->origin != NULL &&
-            is_still_hidden(r, dir, h)) {
-            private_record_remove(now, met);
-            (void)private_record_add(now, h);
-        } else if (met != NULL) {
-            sample_copy(&met->sample, &h->sample);
-        } else if (!is_search || is_still_hidden(r, dir, h)) {
+        if (same != NULL) {
+            sample_copy(&same->sample, &h->sample);
+        } else if (map_get_text(now->entries, h->name) == NULL &&
+                   stays(u, dir, h)) {
             (void)private_record_add(now, h);
         }
     }
-    /* A file that has become private is no longer a neighbour. */
-    if (map_count(now->entries) > map_count(old->entries)) {
-        now->mtime_ns = 0;
-    }
 }
 
-static void store_directory(struct rules *r, struct private_record *now,
-                            const struct private_record *old, bool is_search)
+static void store_directory(const struct record_update *u,
+                            struct private_record *now,
+                            const struct private_record *old)
 {
-    const int dir = directories_open_at(r, now->path);
+    const int dir = directories_open_at(u->r, now->path);
 
-    if (dir < 0 && directories_exists(r, now->path)) { /* it is unreadable */
+    if (dir < 0 && directories_exists(u->r, now->path)) { /* unreadable */
         return;
     }
     if (old != NULL) {
-        take_over(r, dir, now, old, is_search);
+        private_record_copy_sample(now, old);
+        take_over(u, dir, now, now->entries, old->entries);
+        take_over(u, dir, now, now->namesakes, old->namesakes);
+        /* A file that has become private is no longer a neighbour. */
+        if (map_count(now->entries) > map_count(old->entries)) {
+            now->mtime_ns = 0;
+        }
     }
-    if (old != NULL && is_search) {
-        store_departed(r, dir, old);
+    if (old != NULL && u->is_search) {
+        store_departed(u, dir, old);
     }
     /* A later walk may still need the old samples, to find a moved entry. */
-    if (old == NULL || is_search) {
+    if (old == NULL || map_count(old->entries) == 0 || u->is_search) {
         private_record_sample(now, dir);
     }
-    if (is_search) {
-        follow_owners(r, now, true);
-    }
-    private_record_store(r->batch, PRIVATE_RECORDS, now, old);
+    store(u, now, old);
     fd_close(dir);
 }
 
 /* ---- The walk ------------------------------------------------------------ */
 
-static void add_record(struct rules *r, const struct private_record *from)
+/* Which names are private is known only at the end of the walk. */
+static void add_namesakes(const struct record_update *u)
 {
-    struct private_record *to = private_record_get(r->records_now, from->path);
-    const struct private_entry *h;
-    size_t cursor = 0;
+    struct unpack paths = sample_unpack(&u->r->public_paths);
+    const char *path;
 
-    while ((h = map_next(from->entries, &cursor, NULL, NULL)) != NULL) {
-        (void)private_record_add(to, h);
-    }
-}
+    while ((path = unpack_text(&paths)) != NULL) {
+        const struct private_entry h = {.name = plain_last_name(path),
+                                        .type = PRIVATE_NEITHER};
 
-/* Take the entries of this folder that the patterns of `outer` hide. */
-static void add_outer(struct rules *r, const struct rules_outer *outer)
-{
-    const struct private_record *record;
-    size_t cursor = 0;
+        if (is_private_name(u->all, h.name)) {
+            struct private_record *record = private_record_get(
+                u->all->met, directories_parent(u->r, path)->absolute);
 
-    while ((record = map_next(outer->rules->records_now, &cursor, NULL,
-                              NULL)) != NULL) {
-        if (directories_inside(r, record->path) != NULL) {
-            add_record(r, record);
+            if (map_get_text(record->entries, h.name) == NULL) {
+                (void)private_record_add(record, &h);
+            }
         }
     }
 }
@@ -243,57 +210,43 @@ static bool needs_update(const struct rules *r,
            has_moved_entry(old) || !directories_exists(r, old->path);
 }
 
-static void store_namesakes(struct rules *r)
+static void revise_records(const struct record_update *u)
 {
-    struct map *names = map_new();
-    const struct private_record *record;
+    struct private_record *old;
     size_t cursor = 0;
 
-    while ((record = map_next(r->records_now, &cursor, NULL, NULL)) != NULL) {
-        const struct private_entry *h;
-        size_t inner = 0;
-
-        while ((h = map_next(record->entries, &inner, NULL, NULL)) != NULL) {
-            (void)map_put_text(names, h->name, names);
-        }
-    }
-    public_namesakes_store(r, names);
-    map_free(names, NULL);
-}
-
-void moved_store(struct rules *r, bool is_whole, bool is_search)
-{
-    const struct private_records *all = moved_records(r);
-    struct private_record *record;
-    size_t cursor = 0;
-
-    if (r->err.code == P2P_EIO) { /* some old records may be unknown */
-        return;
-    }
-    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
-        add_outer(r, o);
-    }
-    if (is_search) {
-        revise_absent(r, all->departed);
-        revise_absent(r, all->present);
-    }
-    while (is_search &&
-           (record = map_next(all->present, &cursor, NULL, NULL)) != NULL) {
-        if (needs_update(r, record)) {
-            (void)private_record_get(r->records_now, record->path);
+    while ((old = map_next(u->all->departed, &cursor, NULL, NULL)) != NULL) {
+        if (directories_inside(u->r, old->path) != NULL && !old->is_damaged) {
+            store(u, old, old);
         }
     }
     for (cursor = 0;
-         (record = map_next(r->records_now, &cursor, NULL, NULL)) != NULL;) {
-        const struct private_record *old =
-            map_get_text(all->present, record->path);
-
-        /* Only a whole walk meets all that a damaged record may have held. */
-        if (old == NULL || !old->is_damaged || is_whole) {
-            store_directory(r, record, old, is_search);
+         (old = map_next(u->all->present, &cursor, NULL, NULL)) != NULL;) {
+        if (needs_update(u->r, old)) {
+            (void)private_record_get(u->all->met, old->path);
         }
     }
+}
+
+void moved_store(struct rules *r, struct private_records *all, bool is_whole,
+                 bool is_search)
+{
+    const struct record_update u = {r, all, is_search};
+    struct private_record *now;
+    size_t cursor = 0;
+
     if (is_search) {
-        store_namesakes(r);
+        add_namesakes(&u);
+        revise_records(&u);
+    }
+    while ((now = map_next(all->met, &cursor, NULL, NULL)) != NULL) {
+        const struct private_record *old =
+            map_get_text(all->present, now->path);
+        /* Only a whole walk meets all that a damaged record may have held. */
+        const bool is_complete = old == NULL || !old->is_damaged || is_whole;
+
+        if (is_complete && directories_inside(r, now->path) != NULL) {
+            store_directory(&u, now, old);
+        }
     }
 }

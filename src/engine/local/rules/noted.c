@@ -12,17 +12,12 @@
 #include "engine/local/rules/lastignore.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/text.h"
 
 /* A row with an empty value. It outlasts the share, so that ending a share
  * publishes nothing in a folder inside it. */
 #define FOLDER_KEY "shared folder %s" /* top */
 /* The value is the symbolic link through which this folder was shared. */
 #define LINK_KEY "shared through link %s" /* top */
-/* The value is the top from which the item was last published. */
-#define ORIGINAL_KEY "published from %s/%s" /* group, name */
-/* The value is the path from which the folder has moved. */
-#define FORMER_KEY "folder moved to %s" /* top */
 
 static void note(struct profiledb *db, char *key)
 {
@@ -75,38 +70,4 @@ int noted_link(struct profiledb *db, const char *top, char **link,
                        top);
     }
     return rv == 0 || rv == P2P_ENOENT ? 0 : lastignore_fail_read(e);
-}
-
-void rules_note_original(struct profiledb *db, const char *group,
-                         const char *name, const char *top)
-{
-    char *last = metarow_get(db, mem_printf(ORIGINAL_KEY, group, name));
-
-    if (!text_equal(last, top)) {
-        metarow_set(db, mem_printf(ORIGINAL_KEY, group, name), top);
-        metarow_set(db, mem_printf(FORMER_KEY, top), NULL);
-    }
-    free(last);
-}
-
-int rules_follow_move(struct profiledb *db, const char *group, const char *name,
-                      const char *top, struct err *e)
-{
-    char *key = mem_printf(ORIGINAL_KEY, group, name);
-    uint8_t *last = NULL;
-    const int rv =
-        profiledb_get(db, PROFILEDB_META, key, strlen(key), &last, NULL);
-    const bool has_moved = rv == 0 && strcmp((const char *)last, top) != 0;
-
-    if (has_moved) {
-        metarow_set(db, mem_printf(FORMER_KEY, top), (const char *)last);
-    }
-    free(last);
-    free(key);
-    return rv == P2P_EIO ? lastignore_fail_read(e) : has_moved;
-}
-
-char *noted_former_top(struct profiledb *db, const char *top)
-{
-    return db != NULL ? metarow_get(db, mem_printf(FORMER_KEY, top)) : NULL;
 }

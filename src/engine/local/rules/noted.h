@@ -7,9 +7,6 @@
 
 /* Whether this profile has ever shared or served a folder at `top`. */
 bool noted_was_shared(struct profiledb *db, const char *top);
-/* Returns the path from which the folder has moved since it was last published,
- * or NULL; free(). */
-char *noted_former_top(struct profiledb *db, const char *top);
 /* Get the link through which `top` was shared, or NULL; free(). Returns 0, also
  * if there is none, or P2P_EIO. */
 int noted_link(struct profiledb *db, const char *top, char **link,

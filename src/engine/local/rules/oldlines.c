@@ -17,6 +17,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/rules/absolute.h"
 #include "engine/local/rules/rows.h"
@@ -32,7 +33,9 @@
 #include "wire/manifest.h"
 
 /* The rest of a key is a directory, or SCANNED. */
-#define OLD_PREFIX "old lines %s\n%s//" /* group, top */
+#define ALL_PREFIX "old lines "
+#define GROUP_PREFIX ALL_PREFIX "%s\n"
+#define OLD_PREFIX GROUP_PREFIX "%s//" /* group, top */
 /* This row exists once a whole scan has stored the others. Its value tells
  * whether that scan obeyed nested files. */
 #define SCANNED "/"
@@ -56,6 +59,35 @@ bool rules_have_verdicts(struct profiledb *db, const char *group,
                          const char *top)
 {
     return metarow_has(db, mem_printf(OLD_PREFIX SCANNED, group, top));
+}
+
+int oldlines_move(const struct rows_move *m, const char *group)
+{
+    char *prefix = mem_printf(GROUP_PREFIX, group);
+    const int rv = rules_rows_move(m, prefix);
+
+    free(prefix);
+    return rv;
+}
+
+bool oldlines_has_other_group(struct profiledb *db, const char *group,
+                              const char *top)
+{
+    struct rules_rows rows;
+    bool has = rules_rows_load(&rows, db, mem_strdup(ALL_PREFIX)) < 0;
+    const size_t length = strlen(group);
+    size_t cursor = 0;
+    char *key = NULL;
+
+    while (rules_rows_next(rows.values, &cursor, &key) != NULL) {
+        const char *end = strchr(key, '\n');
+        const bool is_own =
+            end == key + length && strncmp(key, group, length) == 0;
+
+        has |= end != NULL && !is_own && mounts_is_below(end + 1, top);
+    }
+    rules_rows_close(&rows);
+    return has;
 }
 
 static char *read_start(int fd, const struct manifest_file *published)

@@ -201,24 +201,6 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     free(directory);
 }
 
-/* Returns the path that `d` had before the whole folder moved, if it had
- * replaced lines there; or NULL. free(). */
-static char *find_former_place(const struct rules *r,
-                               const struct rules_directory *d)
-{
-    char *former;
-
-    if (r->former_top == NULL) {
-        return NULL;
-    }
-    former = mem_printf("%s%s", r->former_top, d->absolute + strlen(r->top));
-    if (map_get_text(r->replaced.values, former) == NULL) {
-        free(former);
-        return NULL;
-    }
-    return former;
-}
-
 /* A directory that was moved or copied takes its replaced lines along. */
 static void load_replaced(struct rules *r, struct rules_directory *d)
 {
@@ -229,8 +211,7 @@ static void load_replaced(struct rules *r, struct rules_directory *d)
         replaced_lines_load(r, d, d->absolute);
     } else if (map_count(rows) > 0 &&
                (directories_is_new(r, d) || !rules_were_stored(r))) {
-        origin = find_former_place(r, d);
-        origin = origin != NULL ? origin : lastnested_find_origin(r, d, rows);
+        origin = lastnested_find_origin(r, d, rows);
     }
     if (origin != NULL) {
         replaced_lines_load(r, d, origin);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* A row is packed (pack.h) as the two times and the directory's sample,
- * followed by its entries in the order of their names. Its key ends in the
- * directory. For a departed record, "//" and a checksum of the names follow, so
- * that a directory that is made and deleted again and again leaves only one. */
+ * followed by its entries and then its namesakes, sorted by name. Its key ends
+ * in the directory. For a departed record, "//" and a checksum of the names
+ * follow, so that a directory that is made and deleted again and again leaves
+ * only one. */
 #include "config.h"
 
 #include "engine/local/rules/private_records.h"
@@ -23,6 +24,9 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+#define IGNORED_PREFIX "private in "
+#define UNPUBLISHED_PREFIX "unlisted in %s\n" /* group */
+
 /* A wildcard may hide thousands of entries, and a few identify their
  * directory. */
 enum { SAMPLED_WILDCARDS = 4 };
@@ -35,6 +39,7 @@ struct private_record *private_record_new(const char *path)
 
     record->path = mem_strdup(path);
     record->entries = map_new();
+    record->namesakes = map_new();
     buf_init(&record->neighbours, PACK_MAX);
     buf_init(&record->stored, PACK_MAX);
     return record;
@@ -54,6 +59,7 @@ void private_record_free(void *record)
     struct private_record *k = record;
 
     map_free(k->entries, free_entry);
+    map_free(k->namesakes, free_entry);
     buf_close(&k->neighbours);
     buf_close(&k->stored);
     free(k->key);
@@ -72,28 +78,41 @@ struct private_record *private_record_get(struct map *records, const char *path)
     return record;
 }
 
+/* Returns the copy, and moves `*end` behind it. */
+static const char *append(char **end, const char *text)
+{
+    const char *start = *end;
+
+    *end = stpcpy(*end, text) + 1;
+    return start;
+}
+
 static void copy_strings(struct private_entry *to,
                          const struct private_entry *from)
 {
+    const char *owner = from->owner != NULL ? from->owner : "";
+    const char *inside = from->inside != NULL ? from->inside : "";
     const char *origin = from->origin != NULL ? from->origin : "";
-    char *end;
+    char *end = mem_alloc(strlen(from->name) + strlen(owner) + strlen(inside) +
+                          strlen(origin) + 4);
 
-    to->strings = mem_alloc(strlen(from->name) + strlen(from->owner) +
-                            strlen(from->inside) + strlen(origin) + 4);
-    to->name = to->strings;
-    end = stpcpy(to->strings, from->name) + 1;
-    to->owner = end;
-    end = stpcpy(end, from->owner) + 1;
-    to->inside = end;
-    end = stpcpy(end, from->inside) + 1;
-    to->origin = from->origin != NULL ? end : NULL;
-    (void)stpcpy(end, origin);
+    to->strings = end;
+    to->name = append(&end, from->name);
+    to->owner = append(&end, owner);
+    to->inside = append(&end, inside);
+    to->origin = from->origin != NULL ? append(&end, origin) : NULL;
+}
+
+static struct map *map_for(const struct private_record *record,
+                           const struct private_entry *h)
+{
+    return h->type == PRIVATE_NEITHER ? record->namesakes : record->entries;
 }
 
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry)
 {
-    struct private_entry *h = map_get_text(record->entries, entry->name);
+    struct private_entry *h = map_get_text(map_for(record, entry), entry->name);
 
     if (h != NULL) {
         return h;
@@ -105,14 +124,19 @@ struct private_entry *private_record_add(struct private_record *record,
     copy_strings(h, entry);
     buf_init(&h->sample, PACK_MAX);
     sample_copy(&h->sample, &entry->sample);
-    (void)map_put_text(record->entries, h->name, h);
+    (void)map_put_text(map_for(record, h), h->name, h);
     return h;
 }
 
-void private_record_remove(struct private_record *record,
-                           struct private_entry *entry)
+void private_record_add_all(struct private_record *record,
+                            const struct map *entries)
 {
-    free_entry(map_remove_text(record->entries, entry->name));
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
+        (void)private_record_add(record, h);
+    }
 }
 
 bool private_entry_exists(const struct private_entry *h, int dir)
@@ -124,20 +148,27 @@ bool private_entry_exists(const struct private_entry *h, int dir)
 
 /* ---- Samples ------------------------------------------------------------- */
 
-void private_record_sample_entries(struct private_record *record, int dir)
+void private_record_copy_sample(struct private_record *to,
+                                const struct private_record *from)
+{
+    to->mtime_ns = from->mtime_ns;
+    to->ctime_ns = from->ctime_ns;
+    sample_copy(&to->neighbours, &from->neighbours);
+}
+
+static void sample_entries(const struct map *entries, int dir)
 {
     struct private_entry *h;
     unsigned wildcards = 0;
     size_t cursor = 0;
 
-    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+    while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
         if (!sample_is_current(dir, &h->sample)) {
             buf_clear(&h->sample);
         }
         wildcards += h->is_wildcard && buf_length(&h->sample) > 0;
     }
-    for (cursor = 0;
-         (h = map_next(record->entries, &cursor, NULL, NULL)) != NULL;) {
+    for (cursor = 0; (h = map_next(entries, &cursor, NULL, NULL)) != NULL;) {
         const bool is_wanted = !h->is_wildcard || wildcards < SAMPLED_WILDCARDS;
 
         if (is_wanted && buf_length(&h->sample) == 0) {
@@ -193,8 +224,11 @@ static void sample_neighbours(int dir, struct private_record *record)
 
 void private_record_sample(struct private_record *record, int dir)
 {
-    private_record_sample_entries(record, dir);
-    sample_neighbours(dir, record);
+    sample_entries(record->namesakes, dir);
+    sample_entries(record->entries, dir);
+    if (map_count(record->entries) > 0) {
+        sample_neighbours(dir, record);
+    }
 }
 
 /* ---- Storing ------------------------------------------------------------- */
@@ -207,27 +241,22 @@ static int compare_names(const void *a, const void *b)
 }
 
 /* Returns a checksum of the names. */
-static uint32_t pack_record(const struct private_record *record,
-                            struct buf *out)
+static uint32_t pack_entries(const struct map *entries, struct buf *out)
 {
-    const size_t count = map_count(record->entries);
     const struct private_entry **sorted =
-        mem_calloc(count + 1, sizeof(struct private_entry *));
+        mem_calloc(map_count(entries) + 1, sizeof(struct private_entry *));
+    const struct private_entry *h;
     const char *owner = NULL;
-    size_t cursor = 0;
+    size_t cursor = 0, count = 0;
     uint32_t sum = 0;
 
-    for (size_t i = 0; i < count; i++) {
-        sorted[i] = map_next(record->entries, &cursor, NULL, NULL);
+    while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
+        sorted[count] = h;
+        count += !h->has_ended;
     }
     qsort(sorted, count, sizeof(struct private_entry *), compare_names);
-    pack_number(out, (uint64_t)record->mtime_ns);
-    pack_number(out, (uint64_t)record->ctime_ns);
-    pack_bytes(out, buf_head(&record->neighbours),
-               buf_length(&record->neighbours));
     for (size_t i = 0; i < count; i++) {
-        const struct private_entry *h = sorted[i];
-
+        h = sorted[i];
         pack_text(out, h->name);
         pack_number(out, h->type);
         pack_number(out, h->is_wildcard);
@@ -243,39 +272,44 @@ static uint32_t pack_record(const struct private_record *record,
     return sum;
 }
 
-static bool is_stored_as(const struct private_record *old,
-                         const struct buf *value)
+static bool is_equal(const struct buf *a, const struct buf *b)
 {
-    return old != NULL && old->key != NULL &&
-           buf_length(&old->stored) == buf_length(value) &&
-           memcmp(buf_head(&old->stored), buf_head(value), buf_length(value)) ==
-               0;
+    return buf_length(a) == buf_length(b) &&
+           memcmp(buf_head(a), buf_head(b), buf_length(a)) == 0;
 }
 
-void private_record_store(struct profiledb_batch *batch, const char *prefix,
+void private_record_store(struct profiledb_batch *batch,
+                          const struct private_records *all,
                           const struct private_record *record,
                           const struct private_record *old)
 {
+    const char *old_key = old != NULL ? old->key : NULL;
     struct buf value;
+    size_t header;
     uint32_t sum;
     bool is_empty;
     char *key;
 
     buf_init(&value, PACK_MAX);
-    sum = pack_record(record, &value);
-    key = record->has_departed
-              ? mem_printf("%s%s//%08x", prefix, record->path, (unsigned)sum)
-              : mem_printf("%s%s", prefix, record->path);
+    pack_number(&value, (uint64_t)record->mtime_ns);
+    pack_number(&value, (uint64_t)record->ctime_ns);
+    pack_bytes(&value, buf_head(&record->neighbours),
+               buf_length(&record->neighbours));
+    header = buf_length(&value);
+    sum = pack_entries(record->entries, &value);
+    (void)pack_entries(record->namesakes, &value);
+    is_empty = buf_length(&value) == header && !record->is_damaged;
+    key = record->has_departed ? mem_printf("%s%s//%08x", all->prefix,
+                                            record->path, (unsigned)sum)
+                               : mem_printf("%s%s", all->prefix, record->path);
     if (record->is_damaged) { /* stored so that it cannot be unpacked */
         buf_clear(&value);
     }
-    is_empty = map_count(record->entries) == 0 && !record->is_damaged;
-    if (old != NULL && old->key != NULL &&
-        (is_empty || strcmp(old->key, key) != 0)) {
-        profiledb_batch_delete(batch, PROFILEDB_META, old->key,
-                               strlen(old->key));
+    if (old_key != NULL && (is_empty || strcmp(old_key, key) != 0)) {
+        profiledb_batch_delete(batch, PROFILEDB_META, old_key, strlen(old_key));
+        old_key = NULL;
     }
-    if (!is_empty && !is_stored_as(old, &value)) {
+    if (!is_empty && (old_key == NULL || !is_equal(&old->stored, &value))) {
         profiledb_batch_put(batch, PROFILEDB_META, key, strlen(key),
                             buf_head(&value), buf_length(&value));
     }
@@ -289,19 +323,39 @@ static struct private_entry *add_indexed(struct private_records *all,
                                          struct private_record *record,
                                          const struct private_entry *entry)
 {
-    const bool is_new = map_get_text(record->entries, entry->name) == NULL;
-    struct private_entry *h = private_record_add(record, entry);
+    struct map *index =
+        entry->type == PRIVATE_NEITHER ? all->public_names : all->names;
+    struct private_entry *h = map_get_text(map_for(record, entry), entry->name);
 
-    if (is_new) {
-        h->next_namesake = map_put_text(all->names, h->name, h);
+    if (h == NULL) {
+        h = private_record_add(record, entry);
+        h->next_namesake = map_put_text(index, h->name, h);
     }
     return h;
 }
 
-void private_records_add(struct private_records *all, const char *directory,
-                         const struct private_entry *entry)
+struct private_entry *private_records_add(struct private_records *all,
+                                          const char *directory,
+                                          const struct private_entry *entry)
 {
-    (void)add_indexed(all, private_record_get(all->present, directory), entry);
+    return add_indexed(all, private_record_get(all->present, directory), entry);
+}
+
+const struct private_entry *private_records_note(struct private_records *all,
+                                                 const char *directory,
+                                                 const struct private_entry *h)
+{
+    (void)map_put_text(all->other_names, h->name, all);
+    return private_record_add(private_record_get(all->met, directory), h);
+}
+
+struct private_entry *private_records_find(const struct private_records *all,
+                                           const char *directory,
+                                           const char *name)
+{
+    const struct private_record *record = map_get_text(all->present, directory);
+
+    return record != NULL ? map_get_text(record->entries, name) : NULL;
 }
 
 static void unpack_sample(struct unpack *u, struct buf *out)
@@ -362,27 +416,37 @@ static void on_row(void *records, const struct profiledb_row *row)
     }
 }
 
-int private_records_load(struct profiledb *db, const char *prefix,
+int private_records_load(struct profiledb *db, const char *group,
                          struct private_records **out)
 {
     struct private_records *all = mem_alloc(sizeof *all);
 
-    *all = (struct private_records){.present = map_new(),
-                                    .departed = map_new(),
-                                    .names = map_new(),
-                                    .prefix = prefix};
+    *all = (struct private_records){
+        .is_for_group = group != NULL,
+        .prefix = group != NULL ? mem_printf(UNPUBLISHED_PREFIX, group)
+                                : mem_strdup(IGNORED_PREFIX),
+        .present = map_new(),
+        .departed = map_new(),
+        .met = map_new(),
+        .names = map_new(),
+        .public_names = map_new(),
+        .other_names = map_new()};
     *out = all;
     return db == NULL ? 0
-                      : profiledb_each(db, PROFILEDB_META, prefix,
-                                       strlen(prefix), on_row, all);
+                      : profiledb_each(db, PROFILEDB_META, all->prefix,
+                                       strlen(all->prefix), on_row, all);
 }
 
 void private_records_free(struct private_records *all)
 {
     if (all != NULL) {
+        map_free(all->other_names, NULL);
+        map_free(all->public_names, NULL);
         map_free(all->names, NULL);
+        map_free(all->met, private_record_free);
         map_free(all->departed, private_record_free);
         map_free(all->present, private_record_free);
+        free(all->prefix);
         free(all);
     }
 }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* private_records: the profile's record of the entries that patterns hide, with
- * the samples that identify them after a move.
+/* private_records: the profile's record of private entries, with the samples
+ * that identify them after a move.
  *
- * There is one record for each directory that has such entries, whichever
- * folder it lies in. Paths are absolute. */
+ * There is one record for each directory that has such entries, or public
+ * namesakes of them, whichever folder it lies in. Ignored entries have one set
+ * of records, and the unpublished files of each group another. Paths are
+ * absolute. */
 #ifndef P2P_ENGINE_RULES_PRIVATE_RECORDS_H
 #define P2P_ENGINE_RULES_PRIVATE_RECORDS_H
 
@@ -19,16 +21,21 @@ struct profiledb_batch;
 struct rules_directory;
 struct storage_stamp;
 
-/* The values are stored. */
-enum private_type { PRIVATE_FILE, PRIVATE_DIRECTORY, PRIVATE_EITHER };
+/* The values are stored. PRIVATE_NEITHER is the type of a public namesake. */
+enum private_type {
+    PRIVATE_FILE,
+    PRIVATE_DIRECTORY,
+    PRIVATE_EITHER,
+    PRIVATE_NEITHER
+};
 
 struct private_entry {
     const char *name;
     enum private_type type;
     bool is_wildcard; /* the pattern does not spell out its name */
     /* The "owner" is the directory whose .p2pignore has the pattern: its path,
-     * its lastnested_departed_name(), or "". The pattern matched the path
-     * `inside` below it. */
+     * or its lastnested_departed_name(). The pattern matched the path `inside`
+     * below it. In a record, both are "" if no pattern is known. */
     const char *owner, *inside;
     const char *origin; /* where it was first matched; NULL: at this path */
     struct buf sample;  /* of its files, relative to its directory */
@@ -36,9 +43,9 @@ struct private_entry {
     /* Not stored. */
     struct private_record *record;
     struct private_entry *next_namesake;
-    bool is_found;    /* this walk has met it at another path */
-    bool is_released; /* a '!' line includes it */
-    char *strings;    /* holds those above, in an entry of a record */
+    bool is_found;  /* this walk has met its content at another path */
+    bool has_ended; /* it is no longer private, and will not be stored */
+    char *strings;  /* holds those above, in an entry of a record */
 };
 
 struct private_record {
@@ -50,9 +57,10 @@ struct private_record {
     int64_t mtime_ns;      /* of the directory, when it was sampled */
     int64_t ctime_ns;      /* the latest of its entries at that time */
     struct buf neighbours; /* a sample of the directory's other files */
-    struct map *entries;   /* name -> struct private_entry */
-    char *key;             /* of its row, or NULL */
-    struct buf stored;     /* the row as it was loaded */
+    /* Both are name -> struct private_entry. */
+    struct map *entries, *namesakes;
+    char *key;         /* of its row, or NULL */
+    struct buf stored; /* the row as it was loaded */
 
     /* The last result of moved_evidence.c for all entries. */
     const struct rules_directory *compared_with;
@@ -61,24 +69,36 @@ struct private_record {
 };
 
 struct private_records {
+    bool is_for_group;    /* the entries are unpublished files */
+    char *prefix;         /* of the keys */
     struct map *present;  /* path -> struct private_record */
     struct map *departed; /* the same, by key */
-    struct map *names;    /* name -> list of struct private_entry */
-    const char *prefix;
-    bool has_damage; /* some record is damaged */
+    struct map *met;      /* the same by path, as the running walk finds them */
+    /* Both are name -> list of struct private_entry, without those of `met`. */
+    struct map *names, *public_names;
+    struct map *other_names; /* set of further names that count as private */
+    bool has_damage;         /* some record is damaged */
 };
 
-/* The prefix of these records' keys. public_namesakes.c has another one. */
-#define PRIVATE_RECORDS "private in "
-
-/* Load all records into `*out`, which is set in any case; `db` may be NULL.
+/* Load the records of the files that were unpublished from `group`, or of the
+ * ignored entries if that is NULL. `*out` is set in any case; `db` may be NULL.
  * Returns 0 or P2P_EIO. */
-int private_records_load(struct profiledb *db, const char *prefix,
+int private_records_load(struct profiledb *db, const char *group,
                          struct private_records **out);
 void private_records_free(struct private_records *all); /* NULL is allowed */
-/* Add a copy of `entry` to the present record of `directory`. */
-void private_records_add(struct private_records *all, const char *directory,
-                         const struct private_entry *entry);
+/* Add a copy of `entry` to the present record of `directory`. Returns as
+ * private_record_add(). */
+struct private_entry *private_records_add(struct private_records *all,
+                                          const char *directory,
+                                          const struct private_entry *entry);
+/* Add a copy of `h` to `met`, and return it. */
+const struct private_entry *private_records_note(struct private_records *all,
+                                                 const char *directory,
+                                                 const struct private_entry *h);
+/* Returns the private entry `name` of a present record, or NULL. */
+struct private_entry *private_records_find(const struct private_records *all,
+                                           const char *directory,
+                                           const char *name);
 
 struct private_record *private_record_new(const char *path);
 void private_record_free(void *record);
@@ -89,15 +109,18 @@ struct private_record *private_record_get(struct map *records,
  * entry. */
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry);
-void private_record_remove(struct private_record *record,
-                           struct private_entry *entry);
+/* The same for each value of a map. */
+void private_record_add_all(struct private_record *record,
+                            const struct map *entries);
+/* Copy the sample of the neighbours, with its times. */
+void private_record_copy_sample(struct private_record *to,
+                                const struct private_record *from);
 /* Sample the files in `dir`, where the old samples are out of date. Blocks. */
 void private_record_sample(struct private_record *record, int dir);
-/* The same without the neighbours. */
-void private_record_sample_entries(struct private_record *record, int dir);
-/* Write the record, unless it equals `old`, which may be NULL. A record without
- * entries is deleted. */
-void private_record_store(struct profiledb_batch *batch, const char *prefix,
+/* Write the record in place of `old`, which may be NULL. An empty one is
+ * deleted. */
+void private_record_store(struct profiledb_batch *batch,
+                          const struct private_records *all,
                           const struct private_record *record,
                           const struct private_record *old);
 

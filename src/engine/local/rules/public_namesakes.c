@@ -11,107 +11,12 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/plain.h"
-#include "engine/local/rules/private_records.h"
 #include "engine/local/rules/sample.h"
 #include "engine/local/store/leaves.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
-
-#define KEY_PREFIX "public in "
-
-/* A failed read only holds more back. */
-static const struct private_records *load(struct rules *r)
-{
-    if (r->namesakes == NULL) {
-        (void)private_records_load(r->setup.db, KEY_PREFIX, &r->namesakes);
-    }
-    return r->namesakes;
-}
-
-/* ---- Recording ----------------------------------------------------------- */
-
-/* Which names are private is known only at the end of the walk. */
-void public_namesakes_note(struct rules *r, const char *path, bool is_directory)
-{
-    pack_text(&r->public_paths, path);
-    pack_number(&r->public_paths, is_directory);
-}
-
-static struct map *collect(struct rules *r, const struct map *private_names)
-{
-    struct unpack u = sample_unpack(&r->public_paths);
-    struct map *records = map_new();
-    const char *path;
-
-    while ((path = unpack_text(&u)) != NULL) {
-        const struct private_entry h = {
-            .name = plain_last_name(path),
-            .type = unpack_number(&u) != 0 ? PRIVATE_DIRECTORY : PRIVATE_FILE,
-            .owner = "",
-            .inside = ""};
-
-        if (map_get_text(private_names, h.name) != NULL ||
-            map_get_text(r->spelled_names, h.name) != NULL ||
-            map_get_text(r->records->names, h.name) != NULL) {
-            const char *directory = directories_parent(r, path)->absolute;
-
-            (void)private_record_add(private_record_get(records, directory),
-                                     &h);
-        }
-    }
-    return records;
-}
-
-/* The walk may have skipped some entries of the old record. */
-static void take_over(const struct rules *r, int dir,
-                      struct private_record *now,
-                      const struct private_record *old)
-{
-    const struct private_record *private =
-        map_get_text(r->records_now, now->path);
-    const struct private_entry *h;
-    size_t cursor = 0;
-
-    while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        const bool is_private =
-            private != NULL && map_get_text(private->entries, h->name) != NULL;
-
-        if (!is_private && private_entry_exists(h, dir)) {
-            sample_copy(&private_record_add(now, h)->sample, &h->sample);
-        }
-    }
-}
-
-void public_namesakes_store(struct rules *r, const struct map *private_names)
-{
-    const struct map *stored = load(r)->present;
-    struct map *records = collect(r, private_names);
-    struct private_record *record;
-    size_t cursor = 0;
-
-    while ((record = map_next(stored, &cursor, NULL, NULL)) != NULL) {
-        if (directories_inside(r, record->path) != NULL) {
-            (void)private_record_get(records, record->path);
-        }
-    }
-    for (cursor = 0;
-         (record = map_next(records, &cursor, NULL, NULL)) != NULL;) {
-        const struct private_record *old = map_get_text(stored, record->path);
-        const int dir = directories_open_at(r, record->path);
-
-        if (old != NULL) {
-            take_over(r, dir, record, old);
-        }
-        private_record_sample_entries(record, dir);
-        private_record_store(r->batch, KEY_PREFIX, record, old);
-        fd_close(dir);
-    }
-    map_free(records, private_record_free);
-}
-
-/* ---- Recognizing --------------------------------------------------------- */
 
 static bool has_no_content(int dir, const struct private_entry *h)
 {
@@ -125,12 +30,14 @@ static bool has_no_content(int dir, const struct private_entry *h)
     return has_none;
 }
 
-bool public_namesakes_is_current(struct rules *r, const char *path)
+bool public_namesakes_is_current(struct rules *r,
+                                 const struct private_records *all,
+                                 const char *path)
 {
     const struct private_record *record =
-        map_get_text(load(r)->present, directories_parent(r, path)->absolute);
+        map_get_text(all->present, directories_parent(r, path)->absolute);
     const struct private_entry *h =
-        record != NULL ? map_get_text(record->entries, plain_last_name(path))
+        record != NULL ? map_get_text(record->namesakes, plain_last_name(path))
                        : NULL;
     bool is = false;
 
@@ -160,16 +67,20 @@ static bool may_be_here(const struct rules *r, const struct private_entry *h,
 }
 
 /* The records of other folders may be out of date. */
-bool public_namesakes_has(struct rules *r, const char *path, bool needs_move)
+bool public_namesakes_has(struct rules *r, const struct private_records *all,
+                          const char *path, bool needs_move)
 {
     const struct rules_directory *d = directories_parent(r, path);
     const int dir = directories_open_at(r, d->absolute);
     const struct private_entry *h =
-        map_get_text(load(r)->names, plain_last_name(path));
+        map_get_text(all->public_names, plain_last_name(path));
     bool is = false;
 
     for (; h != NULL && !is; h = h->next_namesake) {
-        if (directories_is_near(r, h->record->path)) {
+        const bool has_become_private =
+            map_get_text(h->record->entries, h->name) != NULL;
+
+        if (!has_become_private && directories_is_near(r, h->record->path)) {
             const struct sample_match n = sample_compare_at(dir, &h->sample);
 
             is = 2 * n.equal > n.all && (!needs_move || may_be_here(r, h, d));

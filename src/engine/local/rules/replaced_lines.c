@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/absolute.h"
 #include "engine/local/rules/rows.h"
 #include "util/map.h"
@@ -121,25 +120,6 @@ void replaced_lines_load(struct rules *r, struct rules_directory *d,
 }
 
 /* The rows of its subdirectories follow too, unless they have their own. */
-static void copy_rows(struct rules *r, const char *from, const char *to)
-{
-    const size_t length = strlen(from);
-    const char *row;
-    size_t cursor = 0;
-    char *key = NULL;
-
-    while ((row = rules_rows_next(r->replaced.values, &cursor, &key)) != NULL) {
-        if (mounts_is_below(key, from) || strcmp(key, from) == 0) {
-            char *moved = mem_printf("%s%s", to, key + length);
-
-            if (map_get_text(r->replaced.values, moved) == NULL) {
-                (void)rules_rows_set(&r->replaced, moved, row);
-            }
-            free(moved);
-        }
-    }
-}
-
 void replaced_lines_store_moved(struct rules *r)
 {
     const struct rules_directory *d;
@@ -148,7 +128,10 @@ void replaced_lines_store_moved(struct rules *r)
     while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
         if (d->replaced != NULL &&
             strcmp(d->replaced->origin, d->absolute) != 0) {
-            copy_rows(r, d->replaced->origin, d->absolute);
+            const struct rows_move copy = {r->setup.db, d->replaced->origin,
+                                           d->absolute, .is_copy = true};
+
+            (void)rules_rows_move(&copy, REPLACED_PREFIX);
         }
     }
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -61,4 +62,37 @@ const char *rules_rows_next(const struct map *values, size_t *cursor,
     free(*key);
     *key = value != NULL ? mem_strndup(bytes, size) : NULL;
     return value;
+}
+
+struct prefixed_move {
+    const struct rows_move *move;
+    const char *prefix;
+};
+
+static void move_row(void *arg, const struct profiledb_row *row)
+{
+    const struct prefixed_move *p = arg;
+    const struct rows_move *m = p->move;
+    const char *path = (const char *)row->key + strlen(p->prefix);
+    char *key;
+
+    if (!mounts_is_below(path, m->from)) {
+        return;
+    }
+    key = mem_printf("%s%s%s", p->prefix, m->to, path + strlen(m->from));
+    if (!metarow_has(m->db, mem_strdup(key))) {
+        profiledb_put(m->db, PROFILEDB_META, key, strlen(key),
+                      row->is_damaged ? ROW_UNKNOWN : (const char *)row->value,
+                      row->is_damaged ? strlen(ROW_UNKNOWN) : row->size);
+    }
+    if (!m->is_copy) {
+        profiledb_delete(m->db, PROFILEDB_META, row->key, row->key_size);
+    }
+    free(key);
+}
+
+int rules_rows_move(const struct rows_move *m, const char *prefix)
+{
+    return profiledb_each(m->db, PROFILEDB_META, prefix, strlen(prefix),
+                          move_row, &(struct prefixed_move){m, prefix});
 }

@@ -23,4 +23,15 @@ bool rules_rows_set(const struct rules_rows *rows, const char *key,
 const char *rules_rows_next(const struct map *values, size_t *cursor,
                             char **key);
 
+/* A directory has been moved or copied. */
+struct rows_move {
+    struct profiledb *db;
+    const char *from, *to;
+    bool is_copy; /* the old rows stay */
+};
+
+/* Move the rows whose keys are `prefix` and a path at or below m->from. None
+ * replaces another. Returns 0 or P2P_EIO. */
+int rules_rows_move(const struct rows_move *m, const char *prefix);
+
 #endif /* P2P_ENGINE_RULES_ROWS_H */

@@ -339,8 +339,8 @@ int rules_inherit(struct profiledb *db, const char *group, const char *name,
 void rules_note_original(struct profiledb *db, const char *group,
                          const char *name, const char *top);
 
-/* If the item was last published from another path, tell the next scan of `top`
- * about it. Returns 1 if it was, 0, or P2P_EIO. */
+/* If the item was last published from another path, give `top` the records of
+ * that path. Returns 1 if it was, 0, or P2P_EIO. */
 int rules_follow_move(struct profiledb *db, const char *group, const char *name,
                       const char *top, struct err *e);
 

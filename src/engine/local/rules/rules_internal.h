@@ -93,8 +93,7 @@ enum finding_kind {
 struct rules {
     struct rules_setup setup;
     char *top;
-    char *former_top; /* see noted_former_top() */
-    int fd;           /* of the top; or -1 */
+    int fd; /* of the top; or -1 */
     bool obeys_nested;
     bool is_home; /* never set for an enclosing folder */
     enum lastignore_state state;
@@ -106,14 +105,10 @@ struct rules {
     struct map *nested, *nested_names; /* lastnested.c; loaded on demand */
     struct rules_rows old;             /* oldlines.c */
     struct private_records *records;   /* see moved_records() */
-    struct map *records_now;  /* directory -> what this walk has hidden in it */
-    struct map *other_owners; /* directory outside the folder -> its rules */
-    /* For public_namesakes.c. The first two are loaded on demand. */
-    struct private_records *namesakes;
-    struct map *published_roots;
-    struct buf public_paths;
-    struct map *spelled_names;     /* set; see assume_hidden() in moved.c */
-    struct map *new_owners;        /* moved_pattern.c; built on demand */
+    struct map *other_owners;    /* directory outside the folder -> its rules */
+    struct map *published_roots; /* public_namesakes.c; built on demand */
+    struct buf public_paths;     /* packed; those that no pattern holds back */
+    struct map *new_owners;      /* moved_pattern.c; built on demand */
     struct profiledb_batch *batch; /* while rules_store_patterns() runs */
     bool needs_previous;  /* a provisional walk has relied on having none */
     struct map *findings; /* "WORD PATH" -> message */
@@ -122,8 +117,8 @@ struct rules {
     bool has_gaps;      /* the walk could not look at everything */
     bool has_arrivals;  /* it skipped an entry that is still being written */
     struct rules_outer *outers;
-    struct unpublished_search *unpublished; /* or NULL */
-    struct rules_rows replaced;             /* replaced_lines.c */
+    struct unpublished_files *unpublished; /* or NULL */
+    struct rules_rows replaced;            /* replaced_lines.c */
     struct map *arrived; /* arrived_files.c: item -> set of paths */
     bool has_replaced;   /* a directory that was read has such a row */
     struct downloads downloads;

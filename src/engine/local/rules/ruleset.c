@@ -14,13 +14,12 @@
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
-#include "engine/local/rules/noted.h"
 #include "engine/local/rules/oldlines.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
-#include "engine/local/rules/unpublished_search.h"
+#include "engine/local/rules/unpublished_files.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -34,7 +33,6 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
 
     r->setup = *setup;
     r->top = mem_strdup(top);
-    r->former_top = noted_former_top(setup->db, top);
     r->fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
     /* Nested files are found through `fd`. A folder that is gone has none. */
     if (r->fd < 0 && errno != ENOENT && errno != ENOTDIR) {
@@ -42,9 +40,7 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     }
     r->findings = map_new();
     r->doubts = map_new();
-    r->records_now = map_new();
     r->other_owners = map_new();
-    r->spelled_names = map_new();
     buf_init(&r->public_paths, PACK_MAX);
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
                                  .top = r->top};
@@ -89,12 +85,9 @@ static void free_owner(void *rules)
 static void free_records(struct rules *r)
 {
     map_free(r->new_owners, NULL);
-    map_free(r->spelled_names, NULL);
     buf_close(&r->public_paths);
     map_free(r->published_roots, NULL);
-    private_records_free(r->namesakes);
     map_free(r->other_owners, free_owner);
-    map_free(r->records_now, private_record_free);
     private_records_free(r->records);
 }
 
@@ -106,7 +99,7 @@ void rules_free(struct rules *r)
     while (r->outers != NULL) {
         r->outers = ruleset_drop_outer(r->outers);
     }
-    unpublished_search_free(r->unpublished);
+    unpublished_files_free(r->unpublished);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
     free_records(r);
@@ -118,7 +111,6 @@ void rules_free(struct rules *r)
     map_free(r->doubts, NULL);
     map_free(r->findings, free);
     fd_close(r->fd);
-    free(r->former_top);
     free(r->top);
     free(r);
 }

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
@@ -154,6 +155,14 @@ void sample_take_others(int dir, const struct map *skipped, struct buf *out)
          dir, ".", NULL);
 }
 
+/* Such a file has the inode 0, and its mtime in place of the ctime. */
+void sample_add_stamp(const char *name, uint64_t size, int64_t mtime_ns,
+                      struct buf *out)
+{
+    pack_file(out, name, &(struct storage_stamp){.ctime_ns = mtime_ns},
+              (size + 1) << 32);
+}
+
 struct sampled_file {
     const char *path;
     uint64_t inode, sum;
@@ -187,17 +196,6 @@ const char *sample_next_path(struct unpack *sample)
     return unpack_file(sample, &f) ? f.path : NULL;
 }
 
-bool sample_is_full(const struct buf *sample)
-{
-    struct unpack u = sample_unpack(sample);
-    unsigned count = 0;
-
-    while (sample_next_path(&u) != NULL) {
-        count++;
-    }
-    return count >= PART_FILES;
-}
-
 static bool has_size(const struct stat *status, const struct sampled_file *f)
 {
     return (uint32_t)status->st_size + 1 == f->sum >> 32;
@@ -218,8 +216,13 @@ static bool is_untouched(const struct stat *status,
 static bool is_same_inode(int dir, const char *path, const struct stat *status,
                           const struct sampled_file *f)
 {
+    struct storage_stamp now;
     int64_t birth_ns;
 
+    if (f->inode == 0) {
+        storage_make_stamp(status, &now);
+        return has_size(status, f) && now.mtime_ns == f->ctime_ns;
+    }
     if (status->st_ino != f->inode || is_untouched(status, f)) {
         return status->st_ino == f->inode;
     }
@@ -236,16 +239,25 @@ static struct sample_match compare(int dir, struct unpack sample,
     struct stat status;
 
     while (n.equal < enough && unpack_file(&sample, &f)) {
+        const bool is_at_top = strchr(f.path, '/') == NULL;
+
         n.all++;
+        n.top_all += is_at_top;
         n.newest_ns = f.ctime_ns > n.newest_ns ? f.ctime_ns : n.newest_ns;
         if (beneath_stat(dir, f.path, &status) == 0) {
             n.present++;
+            n.top_present += is_at_top;
             n.equal +=
                 is_same_inode(dir, f.path, &status, &f) ||
                 (has_size(&status, &f) && checksum(dir, f.path) == f.sum);
         }
     }
     return n;
+}
+
+bool sample_lacks_top_files(const struct sample_match *n)
+{
+    return n->top_all > 0 && n->top_present == 0;
 }
 
 struct sample_match sample_compare(const char *top, struct unpack sample)

@@ -17,8 +17,10 @@ void sample_take(const char *top, struct buf *out);
  * those of its entry `name`, or of all entries but the set `skipped`. */
 void sample_take_entry(int dir, const char *name, struct buf *out);
 void sample_take_others(int dir, const struct map *skipped, struct buf *out);
-/* Whether a sample of those two functions has no room for more files. */
-bool sample_is_full(const struct buf *sample);
+/* Append a file that cannot be read any more. Its size and mtime identify it.
+ */
+void sample_add_stamp(const char *name, uint64_t size, int64_t mtime_ns,
+                      struct buf *out);
 
 void sample_copy(struct buf *to, const struct buf *from);
 struct unpack sample_unpack(const struct buf *sample);
@@ -29,8 +31,13 @@ struct sample_match {
     /* Counts of sampled files: all, those whose path exists, and those that
      * have the same inode or the same checksum. */
     unsigned all, present, equal;
-    int64_t newest_ns; /* the sample's latest ctime */
+    unsigned top_all, top_present; /* of those that lie in no subdirectory */
+    int64_t newest_ns;             /* the sample's latest ctime */
 };
+
+/* Whether the sample has files outside its subdirectories, and all are missing.
+ */
+bool sample_lacks_top_files(const struct sample_match *n);
 
 /* Look for the sampled files in `top`. */
 struct sample_match sample_compare(const char *top, struct unpack sample);

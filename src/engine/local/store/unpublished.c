@@ -7,38 +7,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/crc32c.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
+#include "util/buf.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 #define KEY_PREFIX "unlisted file %s/"
 
-/* A file that is saved by a rename, and has no neighbours, departs with each
- * save. This limits the rows that one path can leave behind. */
-enum { DEPARTURES_MAX = 256 };
-
 /* Counts the changes to these rows. It rises after each one is visible. */
 static atomic_uint_fast64_t changes;
-
-static char *key_of(const struct unpublished_file *f)
-{
-    const uint32_t sum = crc32c(0, &f->mtime_ns, sizeof f->mtime_ns);
-
-    return f->state == UNPUBLISHED_DEPARTED
-               ? mem_printf("%s//%u", f->path, (unsigned)(sum % DEPARTURES_MAX))
-               : mem_strdup(f->path);
-}
 
 static char *row_key(const struct unpublished *u,
                      const struct unpublished_file *f)
 {
-    char *own = key_of(f), *key = mem_printf("%s%s", u->prefix, own);
-
-    free(own);
-    return key;
+    return mem_printf("%s%s", u->prefix, f->path);
 }
 
 static void free_file(void *file)
@@ -46,8 +30,6 @@ static void free_file(void *file)
     struct unpublished_file *f = file;
 
     if (f != NULL) {
-        buf_close(&f->own);
-        buf_close(&f->neighbours);
         free(f->path);
         free(f);
     }
@@ -59,20 +41,12 @@ struct unpublished_file *unpublished_add(struct unpublished *u,
 {
     struct unpublished_file *f = mem_alloc(sizeof *f);
 
-    *f = (struct unpublished_file){
-        .path = mem_strdup(path), .size = size, .mtime_ns = mtime_ns};
-    buf_init(&f->own, PACK_MAX);
-    buf_init(&f->neighbours, PACK_MAX);
+    *f = (struct unpublished_file){.path = mem_strdup(path),
+                                   .is_new = true,
+                                   .size = size,
+                                   .mtime_ns = mtime_ns};
     free_file(map_put_text(u->files, path, f));
     return f;
-}
-
-static void unpack_sample(struct unpack *value, struct buf *out)
-{
-    size_t size = 0;
-    const uint8_t *bytes = unpack_bytes(value, &size);
-
-    (void)buf_append(out, bytes, size);
 }
 
 /* A damaged row still keeps its path private. */
@@ -82,24 +56,17 @@ static void on_row(void *unpublished, const struct profiledb_row *row)
     const char *key = (const char *)row->key + strlen(u->prefix);
     struct unpack value = {row->value, row->is_damaged ? 0 : row->size, false};
     struct unpublished_file *f;
-    char *suffix;
 
     if (*key != '/') {
         return;
     }
     f = unpublished_add(u, key, 0, 0);
-    f->state = (enum unpublished_state)unpack_number(&value);
+    f->was_loaded = true;
+    f->is_new = unpack_number(&value) != 0;
+    f->is_missing = unpack_number(&value) != 0;
     f->is_inferred = unpack_number(&value) != 0;
     f->size = unpack_number(&value);
     f->mtime_ns = (int64_t)unpack_number(&value);
-    f->directory_mtime_ns = (int64_t)unpack_number(&value);
-    unpack_sample(&value, &f->own);
-    unpack_sample(&value, &f->neighbours);
-    suffix = strstr(f->path, "//");
-    if (suffix != NULL) {
-        *suffix = '\0';
-        f->state = UNPUBLISHED_DEPARTED;
-    }
 }
 
 struct unpublished *unpublished_load(struct profiledb *db, const char *group)
@@ -136,13 +103,11 @@ void unpublished_store(const struct unpublished *u,
     struct buf value;
 
     buf_init(&value, PACK_MAX);
-    pack_number(&value, f->state);
+    pack_number(&value, f->is_new);
+    pack_number(&value, f->is_missing);
     pack_number(&value, f->is_inferred);
     pack_number(&value, f->size);
     pack_number(&value, (uint64_t)f->mtime_ns);
-    pack_number(&value, (uint64_t)f->directory_mtime_ns);
-    pack_bytes(&value, buf_head(&f->own), buf_length(&f->own));
-    pack_bytes(&value, buf_head(&f->neighbours), buf_length(&f->neighbours));
     profiledb_put(u->db, PROFILEDB_META, key, strlen(key), buf_head(&value),
                   buf_length(&value));
     atomic_fetch_add(&changes, 1);
@@ -150,8 +115,8 @@ void unpublished_store(const struct unpublished *u,
     free(key);
 }
 
-bool unpublished_is_stored(const struct unpublished *u,
-                           const struct unpublished_file *f)
+static bool is_stored(const struct unpublished *u,
+                      const struct unpublished_file *f)
 {
     char *key = row_key(u, f);
     const int rv =
@@ -161,29 +126,24 @@ bool unpublished_is_stored(const struct unpublished *u,
     return rv != P2P_ENOENT;
 }
 
-void unpublished_store_departed(const struct unpublished *u,
-                                const struct unpublished_file *f)
+void unpublished_update(const struct unpublished *u,
+                        const struct unpublished_file *f,
+                        const struct unpublished_file *before)
 {
-    struct unpublished_file departed = *f;
+    const bool has_changed =
+        f->is_new != before->is_new || f->is_missing != before->is_missing ||
+        f->size != before->size || f->mtime_ns != before->mtime_ns;
 
-    departed.state = UNPUBLISHED_DEPARTED;
-    unpublished_store(u, &departed);
-}
-
-void unpublished_delete_row(const struct unpublished *u,
-                            const struct unpublished_file *f)
-{
-    metarow_set(u->db, row_key(u, f), NULL);
-    atomic_fetch_add(&changes, 1);
+    if (!f->was_loaded || (has_changed && is_stored(u, f))) {
+        unpublished_store(u, f);
+    }
 }
 
 void unpublished_remove(struct unpublished *u, struct unpublished_file *f)
 {
-    char *key = key_of(f);
-
-    unpublished_delete_row(u, f);
-    free_file(map_remove_text(u->files, key));
-    free(key);
+    metarow_set(u->db, row_key(u, f), NULL);
+    atomic_fetch_add(&changes, 1);
+    free_file(map_remove_text(u->files, f->path));
 }
 
 void unpublished_forget(struct profiledb *db, const char *group,

@@ -30,7 +30,7 @@ static struct unpublished_file *find(const struct mirror *s, const char *path)
     return f;
 }
 
-/* Returns NULL if the file lies elsewhere, or has departed. */
+/* Returns NULL if the file lies elsewhere. */
 static const char *path_of(const struct mirror *s,
                            const struct unpublished_file *f)
 {
@@ -38,8 +38,7 @@ static const char *path_of(const struct mirror *s,
     const bool is_inside =
         strncmp(f->path, s->directory, length) == 0 && f->path[length] == '/';
 
-    return is_inside && f->state != UNPUBLISHED_DEPARTED ? f->path + length + 1
-                                                         : NULL;
+    return is_inside ? f->path + length + 1 : NULL;
 }
 
 void serve_unpublished_add(struct mirror *s, const char *path,
@@ -101,9 +100,7 @@ static bool is_missed(const struct mirror *s, const struct dirscan *found,
 {
     const char *path = path_of(s, f);
 
-    return path != NULL &&
-           (f->state == UNPUBLISHED_LEFT || f->state == UNPUBLISHED_VANISHED) &&
-           dirscan_find(found, path) == NULL &&
+    return path != NULL && f->is_missing && dirscan_find(found, path) == NULL &&
            !dirscan_may_hold(found, path) &&
            !place_served_is_away(s->disks, path);
 }
@@ -133,7 +130,7 @@ bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
         return false;
     }
     while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
-        if ((f->state == UNPUBLISHED_NEW && path_of(s, f) != NULL) ||
+        if ((f->is_new && path_of(s, f) != NULL) ||
             (found->paths != NULL && is_missed(s, found, f))) {
             return false;
         }
@@ -141,21 +138,16 @@ bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
     return true;
 }
 
-/* A directory that has vanished may lie where scans do not look, and return. */
 void serve_unpublished_end(struct mirror *s, const struct dirscan *found)
 {
     struct unpublished_file *f;
     size_t cursor = 0;
 
     while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
-        if (!is_missed(s, found, f)) {
-            continue;
+        if (is_missed(s, found, f)) {
+            unpublished_remove(s->unpublished, f);
+            core_touch_status(s->core);
         }
-        if (f->state == UNPUBLISHED_VANISHED) {
-            unpublished_store_departed(s->unpublished, f);
-        }
-        unpublished_remove(s->unpublished, f);
-        core_touch_status(s->core);
     }
 }
 
@@ -167,8 +159,7 @@ void serve_unpublished_add_status(const struct mirror *s, struct rows *list)
     while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
         char *shown;
 
-        if (!f->is_inferred || f->state != UNPUBLISHED_PRESENT ||
-            path_of(s, f) == NULL) {
+        if (!f->is_inferred || f->is_missing || path_of(s, f) == NULL) {
             continue;
         }
         shown = name_escape_printable(f->path, strlen(f->path));

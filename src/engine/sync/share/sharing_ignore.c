@@ -226,10 +226,10 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     if (place != NULL && !is_here) {
         text = rules_read_patterns(place);
     }
-    if (text == NULL &&
-        (has_patterns(last) ||
-         (left_out != NULL && !rules_were_stored(scan->tree->rules) &&
-          !has_nested_patterns(scan, last, left_out)))) {
+    if (text == NULL && (has_patterns(last) ||
+                         (left_out != NULL &&
+                          !rules_have_verdicts(scan->db, scan->group, top) &&
+                          !has_nested_patterns(scan, last, left_out)))) {
         text = guess_patterns(top, last, is_whole ? left_out : NULL);
     }
     has = text != NULL && *text != '\0';
