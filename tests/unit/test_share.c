@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -49,6 +50,40 @@ struct fixture {
     struct manifest *m;
     struct storage_stamp *stamps;
 };
+
+/* The requests to read ahead, on a disk that is never or always read. */
+static struct {
+    bool is_cached, is_disordered;
+    long blocks_read;
+    off_t file_size, end; /* of the last request; the size names its file */
+    uint64_t bytes;
+} requests;
+
+int __wrap_getrusage(int who, struct rusage *usage);
+
+int __wrap_getrusage(int who, struct rusage *usage)
+{
+    (void)who;
+    requests.blocks_read += !requests.is_cached;
+    *usage = (struct rusage){.ru_inblock = requests.blocks_read};
+    return 0;
+}
+
+int posix_fadvise(int fd, off_t offset, off_t size, int advice)
+{
+    struct stat status;
+
+    if (advice == POSIX_FADV_WILLNEED && fstat(fd, &status) == 0) {
+        const bool is_next_file = status.st_size > requests.file_size;
+
+        requests.is_disordered |= status.st_size < requests.file_size ||
+                                  offset != (is_next_file ? 0 : requests.end);
+        requests.file_size = status.st_size;
+        requests.end = offset + size;
+        requests.bytes += (uint64_t)size;
+    }
+    return 0;
+}
 
 static void start(struct fixture *f, unsigned threads)
 {
@@ -198,6 +233,28 @@ static void check_against(struct fixture *f, const struct manifest *expected)
                             expected->layers_size);
     }
     check_leaves(f);
+}
+
+static void share_start_reads_in_order(void **state)
+{
+    enum { MIB = 1 << 20, TOTAL = 5 + 9 * MIB + 20 * MIB };
+    struct fixture f;
+
+    (void)state;
+    start(&f, 4);
+    sample_write(f.directory, "stuff/a", 5);
+    sample_write(f.directory, "stuff/b", 9 * MIB - 1);
+    sample_write(f.directory, "stuff/c", 0);
+    sample_write(f.directory, "stuff/d", 20 * MIB + 1);
+    memset(&requests, 0, sizeof requests);
+    assert_int_equal(share(&f, "stuff", PIECE), 0);
+    assert_false(requests.is_disordered);
+    assert_int_equal(requests.bytes, TOTAL);
+    requests.bytes = 0;
+    requests.is_cached = true;
+    assert_int_equal(share(&f, "stuff", PIECE), 0);
+    assert_in_range(requests.bytes, 0, TOTAL - 1);
+    finish(&f);
 }
 
 /* What was removed and may come back is nobody else's business. */
@@ -648,6 +705,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(share_start_leaves_out_removed_files),
+        cmocka_unit_test(share_start_reads_in_order),
         cmocka_unit_test(share_start_all_sizes),
         cmocka_unit_test(share_start_directory),
         cmocka_unit_test(share_start_chooses_piece_length),

@@ -34,6 +34,7 @@
 #include "engine/local/scan/key_check.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/published.h"
+#include "engine/local/scan/read_ahead.h"
 #include "engine/local/scan/renamed_item.h"
 #include "engine/local/scan/spared.h"
 #include "engine/local/scan/watch_filter.h"
@@ -99,6 +100,7 @@ struct share {
     struct map *local;   /* of published_restore() */
     uint32_t piece_count;
     uint8_t (*hashes)[32]; /* of pieces */
+    struct read_ahead *read_ahead;
     int leaves_fd;
     struct manifest *manifest;
 
@@ -127,6 +129,7 @@ static void share_unref(struct share *s)
         close(s->leaves_fd);
         (void)unlink(s->leaves_path);
     }
+    read_ahead_free(s->read_ahead);
     tree_close(&s->tree);
     leftout_close(&s->lost);
     manifest_free(s->manifest);
@@ -420,6 +423,7 @@ static void plan_work(void *arg)
     }
     if (number_pieces(s, &c->err) == 0) {
         s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
+        s->read_ahead = read_ahead_new(&s->tree, s->piece_length);
         (void)make_leaves(s, &c->err);
     }
 }
@@ -556,6 +560,9 @@ static void chunk_work(void *arg)
     size_t file = find_file(&s->tree, c->first);
     uint32_t piece = c->first;
 
+    if (!atomic_load(&s->is_cancelled)) {
+        read_ahead_until(s->read_ahead, c->end);
+    }
     while (piece < c->end) {
         if (atomic_load(&s->is_cancelled)) {
             return;
