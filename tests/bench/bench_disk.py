@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Seeding from a hard disk to one downloader, and downloading to one: the time that a model of
-the disk works, beside rsync and one sequential pass. Needs root.
+"""Hashing on a hard disk, seeding from it to one downloader, and downloading to it: the time that
+a model of the disk works, beside rsync and one sequential pass. Needs root.
 
     bench_disk.py [film] [photos]     (about half a minute each)
 """
@@ -21,7 +21,7 @@ from clientlib import Failure, Lab, run  # noqa: E402
 from costlib import enter_own_network  # noqa: E402
 
 SIZE = 300 * samples.MIB
-GOALS = {'reading': 1.15, 'writing': 1.2}
+GOALS = {'hashing': 1.2, 'reading': 1.15, 'writing': 1.2}
 
 
 def write_photos(top: str, size: int) -> str:
@@ -43,8 +43,8 @@ def read_once(path: str) -> None:
                            os.path.basename(path)])
 
 
-def rsync(path: str, directory: str) -> None:
-    subprocess.check_call(['rsync', '-a', path, directory + '/'])
+def rsync(path: str, directory: str, *options: str) -> None:
+    subprocess.check_call(['rsync', '-a', *options, path, directory + '/'])
 
 
 def compare(kind: str, action: str, disk: spinning.Disk,
@@ -66,7 +66,10 @@ def measure(kind: str) -> None:
         reader = lab.member('reader', 'bench', seeder)
         writer = lab.member('writer', 'bench', seeder)
         source, copy = KINDS[kind](disk.top + '/' + kind, SIZE), reader.home + '/' + kind
-        seeder.do('upload_file %s bench' % source)
+        compare(kind, 'hashing', disk, {
+            'one pass': lambda: read_once(source),
+            'rsync': lambda: rsync(source, lab.path('rsync'), '--checksum', '--dry-run'),
+            'p2ptui': lambda: seeder.do('upload_file %s bench' % source)})
         compare(kind, 'reading', disk, {
             'one pass': lambda: read_once(source),
             'rsync': lambda: rsync(source, lab.path('rsync')),
