@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """What a change to a shared folder costs, beside release 0.10, rsync and Syncthing.
 
-    bench_versions.py [tree] [trickle] [file] [reuse] [followers] [edits16] [edits256]
+    bench_versions.py [tree] [trickle] [file] [reuse] [followers] [edits16] [edits256] [real]
 
   tree       10,000, then 100,000 files of 1 KiB: first copy, one new file, 1,000 renames, restart
   trickle    100 new files among 100,000, each when the last has arrived: what one costs
@@ -11,9 +11,10 @@
   followers  what the publisher sends of a change of 50 MB to 20 followers
   edits16    up to five edits that move data, in each kind of samples.py, at 16 MiB
   edits256   the same at 256 MiB
+  real       real files with many edits: this project's source, from one release to the next
 
 Bytes are those on the loopback of a network namespace of its own, in both directions and with
-the tracker's. rsync runs unencrypted, to its daemon.
+the tracker's. rsync runs unencrypted, to its daemon, without and with -z.
 
 Environment:
   BENCH_SCALE   divides every count and size, for a quick look (1)
@@ -38,11 +39,13 @@ import rivals  # noqa: E402
 import samples  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402
 from costlib import enter_own_network, loopback_bytes  # noqa: E402
+from releaselib import TESTS  # noqa: E402
 from rivals import cpu_of  # noqa: E402
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
 RIVALS = os.environ.get('BENCH_RIVALS', '0.10 rsync syncthing').split()
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 100))
+REAL_OLD, REAL_NEW = 'dba6a509a', '36773d708'  # about releases 0.9 and 0.10
 PATIENCE = 3600  # seconds
 MB, MIB = 1e6, 1 << 20
 Figures = dict[str, float]
@@ -109,8 +112,9 @@ class Ours:
 
 
 class Rsync:
-    def __init__(self, lab: Lab) -> None:
+    def __init__(self, lab: Lab, options: list[str]) -> None:
         self.source, self.copy = lab.path('photos'), lab.path('copy')
+        self.options = options
         self.config = lab.path('rsyncd.conf')
         self.used = 0.0
         self.processes: dict[str, subprocess.Popen] = {}
@@ -121,7 +125,7 @@ class Rsync:
     def changed(self) -> None:
         with socket.create_server(('127.0.0.1', 0)) as listener:
             client = subprocess.Popen(
-                ['rsync', '-a', '--delete', '--modify-window=-1',
+                ['rsync', '-a', '--delete', '--modify-window=-1', *self.options,
                  'rsync://127.0.0.1:%d/photos/' % listener.getsockname()[1], self.copy])
             with listener.accept()[0] as line:
                 server = subprocess.Popen(['rsync', '--daemon', '--config', self.config],
@@ -173,8 +177,10 @@ def pair_of(name: str, build: Optional[str]) -> Iterator[Pair]:
         if name == 'syncthing':
             with rivals.Syncthing(lab.path('syncthing')) as devices:
                 yield Syncthing(lab, devices)
+        elif name.startswith('rsync'):
+            yield Rsync(lab, name.split()[1:])
         else:
-            yield Rsync(lab) if name == 'rsync' else Ours(lab, build)
+            yield Ours(lab, build)
 
 
 def has_arrived(pair: Pair, names: list[str]) -> bool:
@@ -298,11 +304,51 @@ def edits(pair: Pair, top: str) -> Figures:
     return figures | {'all kinds, MB': sum(figures.values())}
 
 
+def export(commit: str, top: str) -> bool:
+    """The project's source, as files and as an archive. False without the git history."""
+    if subprocess.call(['git', '-C', TESTS, 'cat-file', '-e', commit]) != 0:
+        return False
+    archive = ['git', '-C', os.path.dirname(TESTS), 'archive', commit, 'src']
+    os.makedirs(top + '/tree')
+    subprocess.run(['tar', '-x', '-C', top + '/tree'], input=subprocess.check_output(archive),
+                   check=True)
+    subprocess.check_call(['tar', '--sort=name', '--mtime=@0', '-C', top + '/tree',
+                           '-cf', top + '/source.tar', 'src'])
+    return True
+
+
+def files_of(top: str) -> set[str]:
+    return {os.path.relpath(path, top) for path in samples.system_files(top)}
+
+
+def real_edits(pair: Pair, top: str) -> Figures:
+    """`top` has two exports, old/ and new/. As in a checkout, unchanged files keep their dates."""
+    old, new = top + '/old', top + '/new'
+    for name in files_of(old):
+        os.makedirs(os.path.dirname(pair.source + '/' + name), exist_ok=True)
+        shutil.copy2(old + '/' + name, pair.source + '/' + name)
+    carry(pair, pair.begin, list(files_of(old)))
+    os.replace(shutil.copy(new + '/source.tar', top), pair.source + '/source.tar')
+    figures = {'an archive of source, MB': carry(pair, pair.changed, ['source.tar'])[0]}
+    changed = [name for name in files_of(new) if not os.path.exists(pair.source + '/' + name)
+               or not filecmp.cmp(new + '/' + name, pair.source + '/' + name, shallow=False)]
+
+    def check_out() -> None:
+        for name in files_of(old) - files_of(new):
+            os.remove(pair.source + '/' + name)
+        for name in changed:
+            os.makedirs(os.path.dirname(pair.source + '/' + name), exist_ok=True)
+            shutil.copy(new + '/' + name, pair.source + '/' + name)
+        pair.changed()
+    return figures | {'a tree of files, MB': carry(pair, check_out, list(changed))[0]}
+
+
 def compare(story: Callable[[Pair, int], Figures], size: int) -> dict[str, Figures]:
     table = {}
     builds = {'p2ptui': None, **rivals.build_releases(RIVALS)}
-    for name in [*builds] + [one for one in ('rsync', 'syncthing') if one in RIVALS]:
-        if name not in builds and shutil.which(name) is None:
+    others = [one for one in ('rsync', 'rsync -z', 'syncthing') if one.split()[0] in RIVALS]
+    for name in [*builds, *others]:
+        if name not in builds and shutil.which(name.split()[0]) is None:
             print('left out: %s is not installed' % name)
             continue
         with pair_of(name, builds.get(name)) as pair:
@@ -358,6 +404,15 @@ def bench_edits(mib: int, most: float) -> None:
                       table['p2ptui']['all kinds, MB'] / table['rsync']['all kinds, MB'], most)
 
 
+def bench_real() -> None:
+    """It has no goal, and shows a known weakness."""
+    with tempfile.TemporaryDirectory(prefix='p2p-bench.') as top:
+        if export(REAL_OLD, top + '/old') and export(REAL_NEW, top + '/new'):
+            compare(lambda pair, _: real_edits(pair, top), len(files_of(top + '/new')))
+        else:
+            print('left out: there is no git history')
+
+
 def bench_followers() -> None:
     size = 50000000 // SCALE
     with Lab() as lab:
@@ -384,7 +439,7 @@ def main() -> None:
     if not enter_own_network():
         return
     parts = {'tree': bench_tree, 'trickle': bench_trickle, 'file': bench_file,
-             'reuse': bench_reuse, 'followers': bench_followers,
+             'reuse': bench_reuse, 'real': bench_real, 'followers': bench_followers,
              'edits16': lambda: bench_edits(16, 2), 'edits256': lambda: bench_edits(256, 1.2)}
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
@@ -392,4 +447,5 @@ def main() -> None:
     goals.finish()
 
 
-run(main)
+if __name__ == '__main__':
+    run(main)
