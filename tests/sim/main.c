@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--print] [--turns | --scenes | --lab | [--months] (--all | --keep)]
- *          [SEEDS [FIRST]]
+/* sim_copy [--print | --record] [--turns | --scenes | --lab | --ordered |
+ *          [--months] (--all | --keep)] [SEEDS [FIRST [SCHEDULE]]]
  * sim_copy --stories FILE...
  * sim_copy --story FILE [NAME [SCHEDULE]]
  *
@@ -21,6 +21,10 @@
  * selections and the follower's clock (lab/lab.h). Two modes have no text: with
  * --turns the author has two computers (turns.c), and with --scenes each seed
  * plays one rare order of events (scenes.c).
+ *
+ * --record prints what the user sees (record.c), to compare two builds. The
+ * stories of --ordered are made for that (ordered_seed.c). SCHEDULE gives each
+ * seed another order of jobs, which shows the stories that depend on it.
  */
 #include "config.h"
 
@@ -57,6 +61,7 @@ static struct mode {
     struct story_setup setup;
     void (*play)(struct story_setup setup);
     bool prints;
+    uint64_t schedule_offset;
 } mode = {.setup = {.is_plain = true, .schedules = 1}, .play = seed_play};
 
 int sim_in_child(void (*run)(void))
@@ -125,7 +130,8 @@ static void begin_world(uint64_t seed, bool is_verbose)
 {
     *world = (struct world){.seed = seed,
                             .act_stream = seed,
-                            .schedule_stream = ~seed,
+                            .schedule_stream = ~(seed + mode.schedule_offset),
+                            .is_recorded = world->is_recorded,
                             .is_verbose = is_verbose,
                             .takes_turns = world->takes_turns,
                             .kept_count = world->kept_count,
@@ -257,7 +263,7 @@ static void play_seed(void)
     if (world->takes_turns) {
         turns_run_seed();
     } else {
-        mode.setup.first_schedule = world->seed;
+        mode.setup.first_schedule = world->seed + mode.schedule_offset;
         mode.setup.omits_ending = true; /* a seed writes out its own */
         mode.play(mode.setup);
     }
@@ -268,6 +274,9 @@ static bool run_seed(uint64_t seed, bool is_verbose)
     bool has_passed;
 
     begin_world(seed, is_verbose);
+    if (world->is_recorded) {
+        printf("story seed-%llu\n", (unsigned long long)seed);
+    }
     has_passed = sim_in_child(play_seed) == EXIT_SUCCESS;
     if (has_text() && (!has_passed || mode.prints)) {
         char *setup = story_setup_text(&world->setup);
@@ -337,6 +346,7 @@ static char **read_mode(char **words)
     struct story_setup *s = &mode.setup;
 
     mode.prints = take(&words, "--print");
+    world->is_recorded = take(&words, "--record");
     s->has_months = take(&words, "--months");
     s->keeps = take(&words, "--keep");
     s->is_plain = !s->keeps && !take(&words, "--all");
@@ -346,6 +356,9 @@ static char **read_mode(char **words)
     if (s->is_plain && take(&words, "--lab")) {
         *s = (struct story_setup){.is_lab = true, .schedules = 1};
         mode.play = lab_seed_play;
+    } else if (s->is_plain && take(&words, "--ordered")) {
+        s->is_plain = false;
+        mode.play = ordered_seed_play;
     } else if (s->is_plain && take(&words, "--scenes")) {
         mode.play = seed_play_scene;
     } else if (s->is_plain) {
@@ -372,6 +385,9 @@ int main(int argc, char **argv)
     numbers = read_mode(argv + 1);
     if (numbers[0] == NULL) {
         return run_seeds(0, 1);
+    }
+    if (numbers[1] != NULL && numbers[2] != NULL) {
+        mode.schedule_offset = read_number(numbers[2]);
     }
     return run_seeds(numbers[1] != NULL ? read_number(numbers[1]) : 0,
                      read_number(numbers[0]));

@@ -73,8 +73,7 @@ bool schedule_chance(unsigned percent)
     return schedule_below(100) < percent;
 }
 
-/* A run then prints the same lines in any directory. */
-static void strip_top(char *text)
+void sim_strip_top(char *text)
 {
     char *top;
 
@@ -95,7 +94,7 @@ void sim_trace(const char *format, ...)
         va_start(args, format);
         (void)vsnprintf(text, sizeof text, format, args);
         va_end(args);
-        strip_top(text);
+        sim_strip_top(text);
         (void)fprintf(stderr, "%7ld ms: %s\n", (long)world->now_ms, text);
     }
 }
@@ -108,7 +107,7 @@ void sim_fail(const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    strip_top(text);
+    sim_strip_top(text);
     if (world->story_file != NULL) {
         (void)fprintf(stderr, "FAILED: %s:%u: %s, schedule %lu: %s\n",
                       world->story_file, world->line_number, world->story_name,

@@ -137,7 +137,7 @@ struct tally {
 struct world {
     uint64_t seed; /* for a stored story, that of its schedule */
     uint64_t act_stream, schedule_stream;
-    bool is_verbose;
+    bool is_verbose, is_recorded;
     char root[112];
     int64_t now_ms;
     unsigned acts_left;
@@ -184,6 +184,7 @@ struct world {
     /* Of commands.c and model.c. */
     bool sends_all;
     bool has_past_holder; /* who lists the first version, but gives no file */
+    bool is_ordered;      /* its selections are beyond following.c */
     bool plays_scenes;    /* scenes.c chooses the commands instead */
     enum role role;
     bool has_original, has_dropped_original; /* perhaps */
@@ -257,6 +258,9 @@ bool sim_chance(unsigned percent);
 unsigned schedule_below(unsigned limit);
 bool schedule_chance(unsigned percent);
 
+/* Makes paths relative, so that a run prints the same in any directory. */
+void sim_strip_top(char *text);
+
 void sim_kill_when(bool (*is_due)(void));
 void sim_trace(const char *format, ...) __attribute__((format(printf, 1, 2)));
 _Noreturn void sim_fail(const char *format, ...)
@@ -274,6 +278,13 @@ bool sim_step(int64_t until_ms);
 void sim_hang_jobs(void);
 void sim_resume_jobs(void);
 bool sim_has_jobs(void); /* also hung ones */
+
+/* ---- record.c; these do nothing without --record ---- */
+
+void record_line(const char *line);
+void record_warning(const struct event *e);
+void record_reply(enum command_kind kind, const struct event *e);
+void record_rest(void); /* prints the answers so far, and the files */
 
 /* ---- listing.c ---- */
 

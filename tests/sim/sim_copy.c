@@ -200,6 +200,7 @@ static void take_reply(const struct event *e)
     if (r->code != NO_ANSWER) {
         sim_fail("command %u is answered twice", (unsigned)e->request);
     }
+    record_reply(r->kind, e);
     r->code = e->code;
     r->text = mem_strdup(e->text);
     unanswered--;
@@ -238,6 +239,7 @@ void sim_take_events(void)
             take_reply(e);
         } else if (e->text != NULL) {
             sim_trace("notice: %s", e->text);
+            record_warning(e);
             notices = mem_resize(notices, notice_count + 1, sizeof *notices);
             notices[notice_count++] = mem_strdup(e->text);
             world->has_unpublished_additions |=
@@ -280,6 +282,9 @@ void sim_run_for(int64_t ms)
     if (world->sends_all && ms >= SIM_REST_MS && !has_work_left()) {
         archive_check_rest();
         sim_status_check_rest();
+    }
+    if (ms >= SIM_REST_MS) {
+        record_rest();
     }
 }
 

@@ -14,6 +14,8 @@
 
 enum { BURST = 3, GAP_STEPS = 12, REMOVAL_STEPS = 60 };
 
+static bool rests_between; /* the commands of one form */
+
 static const char *choose_name(void)
 {
     return world->orphan_versions > 0 && sim_chance(25) ? "carl/" SIM_ITEM
@@ -54,7 +56,11 @@ static const char *perhaps(unsigned percent, const char *option)
 
 static void run_steps(unsigned most)
 {
-    story_do("run up to %u steps", most);
+    if (rests_between) {
+        story_do("rest");
+    } else {
+        story_do("run up to %u steps", most);
+    }
 }
 
 static void perhaps_move_stick(void)
@@ -453,4 +459,13 @@ void commands_send_some(void)
         kind = sim_chance(20) ? kind : choose_kind();
     }
     perhaps_move_stick();
+}
+
+void commands_send_one(void)
+{
+    const enum command_kind kind = draw_kind();
+
+    rests_between = true;
+    plays[kind].send(plays[kind].verb, choose_name());
+    rests_between = false;
 }

@@ -15,7 +15,12 @@ void seed_play_scene(struct story_setup setup);
 /* So an act's choices do not depend on how many the earlier acts have made. */
 void seed_begin_act(void);
 void seed_publish(void);
+void seed_touch_copy(void); /* edit, delete, move or copy something */
 void seed_plug(bool is_in); /* unless it is so already */
+
+/* ---- ordered_seed.c ---- */
+
+void ordered_seed_play(struct story_setup setup);
 
 /* ---- draft.c: the next version ---- */
 
@@ -40,6 +45,10 @@ unsigned draft_choose_path(void); /* hidden only after author.c has added one */
 
 /* One to three commands, each while the one before may still be at work. */
 void commands_send_some(void);
+
+/* One form of any command. If that has several commands, the engine rests
+ * between them. */
+void commands_send_one(void);
 
 /* ---- months.c and author.c ---- */
 

@@ -104,7 +104,7 @@ static void write_in_staging(void)
     }
 }
 
-static void touch_copy(void)
+void seed_touch_copy(void)
 {
     const unsigned place = sim_chance(60) ? 0 : sim_below(SIM_PLACES);
     const unsigned kind = sim_below(14), other = sim_below(SIM_PLACES);
@@ -199,7 +199,7 @@ static void act(void)
         story_do("$ get %s %s/%s &", model_item_name(), place_name(place),
                  may_control && sim_chance(10) ? " --adopt" : "");
     } else if (kind < 16 && may_touch) {
-        touch_copy();
+        seed_touch_copy();
     } else if (kind == 16 && may_control && world->is_folder) {
         story_do("$ get %s --only d &", model_item_name());
     } else if (kind > 16 && may_control) {

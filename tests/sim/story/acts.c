@@ -203,7 +203,8 @@ static void act_release(const struct story_act *a)
 {
     const enum hold hold = (enum hold)a->phrase.values[0];
 
-    require(holds_has_caught(hold), "a hold that has caught something");
+    require(holds_has_caught(hold) || a->phrase.words[1] != NULL,
+            "a hold that has caught something");
     holds_end(hold);
 }
 

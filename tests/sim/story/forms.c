@@ -65,7 +65,8 @@ const struct form act_forms[] = {
     {ACT_PASS, "pass TIME"}, /* the clock jumps, and the engine then rests */
     {ACT_UNTIL, "until"},    /* a condition follows */
     {ACT_HOLD, "hold " HOLD},
-    {ACT_RELEASE, "release " HOLD}, /* fails if the hold has caught nothing */
+    /* Without the last word, it fails if the hold has caught nothing. */
+    {ACT_RELEASE, "release " HOLD " [if-held]"},
 
     /* Checks; final_checks.c has those that end a seed. */
     {ACT_EXPECT, "expect"},

@@ -66,6 +66,7 @@ static void perform(const char *text)
     struct story_act act;
 
     sim_trace("> %s", text);
+    record_line(text);
     parse(text, &act);
     world->is_expecting = has_expectation(&act);
     act_perform(&act);
