@@ -29,7 +29,8 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	build-aux/advise-library build-aux/demo build-aux/get-libraft \
 	build-aux/get-library build-aux/private-apt.sh build-aux/system.sh \
 	build-aux/install-build tests/check-library-advice \
-	src/layers tests/check-layers tests/check-circles tests/check-source \
+	src/layers tests/check-layers tests/check-objects tests/check-circles \
+	tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-offline \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
@@ -50,7 +51,8 @@ check_DATA =
 # when something they need is not installed.
 unit_tests =
 fuzz_tests =
-script_tests = tests/check-layers tests/check-circles tests/check-source \
+script_tests = tests/check-layers tests/check-objects tests/check-circles \
+	tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/check-library-advice
 TEST_EXTENSIONS = .py

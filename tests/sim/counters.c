@@ -22,6 +22,7 @@ static const char *const labels[COUNTERS] = {
     [COUNT_OUTLASTED] = "invariant 2: found only in the trash after a jump",
     [COUNT_EDIT_EXPIRED] = "invariant 2: edited revisions that expired",
     [COUNT_RESTS] = "invariant 4: lists checked at rest",
+    [COUNT_REASONS] = "reasons that are the same in why, follows and status",
     [COUNT_NEWEST] = "invariant 4: items at their newest version",
     [COUNT_BEHIND] = "invariant 4: items behind, with an entry",
     [COUNT_NO_CONSENT] = "invariant 4: of those, waiting for consent",

@@ -49,22 +49,24 @@ void record_warning(const struct event *e)
     }
 }
 
-void record_reply(enum command_kind kind, const struct event *e)
+char *record_reply(enum command_kind kind, const struct event *e)
 {
     struct recorded_answer *answer = &answers[e->request];
-    struct buf json;
+    const char *remark = e->code == 0 && e->text != NULL ? e->text : "";
+    struct buf line;
+    char *json;
 
-    if (!world->is_recorded) {
-        return;
+    buf_init(&line, JSON_MAX);
+    plainout_json(&line, command_kind_name(kind), e, &answer->warnings);
+    json = mem_strndup((const char *)buf_head(&line), buf_length(&line) - 1);
+    if (world->is_recorded) {
+        answer->line =
+            mem_printf("  answer %u, status %d: %s %s", (unsigned)e->request,
+                       plainout_status(e->code), json, remark);
     }
-    buf_init(&json, JSON_MAX);
-    plainout_json(&json, command_kind_name(kind), e, &answer->warnings);
-    answer->line = mem_printf("  answer %u, status %d: %.*s %s",
-                              (unsigned)e->request, plainout_status(e->code),
-                              (int)buf_length(&json) - 1, buf_head(&json),
-                              e->code == 0 && e->text != NULL ? e->text : "");
     plainout_clear_warnings(&answer->warnings);
-    buf_close(&json);
+    buf_close(&line);
+    return json;
 }
 
 static int note_file(const char *path, const struct stat *status, int kind,

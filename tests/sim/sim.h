@@ -101,6 +101,7 @@ enum counter {
     COUNT_OUTLASTED,
     COUNT_EDIT_EXPIRED,
     COUNT_RESTS,
+    COUNT_REASONS,
     COUNT_NEWEST,
     COUNT_BEHIND,
     COUNT_NO_CONSENT,
@@ -279,11 +280,12 @@ void sim_hang_jobs(void);
 void sim_resume_jobs(void);
 bool sim_has_jobs(void); /* also hung ones */
 
-/* ---- record.c; these do nothing without --record ---- */
+/* ---- record.c; these print nothing without --record ---- */
 
 void record_line(const char *line);
 void record_warning(const struct event *e);
-void record_reply(enum command_kind kind, const struct event *e);
+char *record_reply(enum command_kind kind,
+                   const struct event *e); /* its JSON */
 void record_rest(void); /* prints the answers so far, and the files */
 
 /* ---- listing.c ---- */
@@ -338,6 +340,7 @@ unsigned sim_unanswered(void);           /* the newest such request, or 0 */
 void sim_await_all(void);
 bool sim_is_open(unsigned request);
 const char *sim_answer_text(unsigned request);
+const char *sim_answer_json(unsigned request);
 bool sim_has_notice(const char *part);
 
 /* ---- random/commands.c ---- */
@@ -432,6 +435,10 @@ void following_note_dismissal(enum status_kind kind);
 /* Around one event. Nothing is checked unless each call follows a rest. */
 void following_begin_event(void);
 void following_end_event(void);
+
+/* ---- obstacles.c ---- */
+
+void obstacles_check(const struct rows *list); /* of `status`, at rest */
 
 /* ---- counters.c ---- */
 

@@ -45,8 +45,8 @@ static struct request {
     enum command_kind kind;
     unsigned version, disturbances; /* when it was made */
     bool names_stick, is_once;
-    unsigned place; /* of its path */
-    char *text;     /* of the answer */
+    unsigned place;    /* of its path */
+    char *text, *json; /* of the answer */
 } requests[SIM_REQUESTS];
 static unsigned last_request, unanswered;
 static char **notices;
@@ -200,7 +200,7 @@ static void take_reply(const struct event *e)
     if (r->code != NO_ANSWER) {
         sim_fail("command %u is answered twice", (unsigned)e->request);
     }
-    record_reply(r->kind, e);
+    r->json = record_reply(r->kind, e);
     r->code = e->code;
     r->text = mem_strdup(e->text);
     unanswered--;
@@ -367,6 +367,11 @@ bool sim_is_open(unsigned request)
 const char *sim_answer_text(unsigned request)
 {
     return requests[request].text != NULL ? requests[request].text : "";
+}
+
+const char *sim_answer_json(unsigned request)
+{
+    return requests[request].json;
 }
 
 bool sim_has_notice(const char *part)

@@ -90,6 +90,9 @@ void sim_status_take_reply(const struct event *e)
     if (world->plays_lab) {
         sim_status_trace();
     }
+    if (is_resting) {
+        obstacles_check(&e->rows);
+    }
     if (is_resting && !world->is_ordered) {
         following_check(&e->rows);
     }

@@ -163,8 +163,7 @@ void follows_get_directory(struct core *c, const struct command *command,
     fail_msg("nothing is served, yet %s was asked for", prefix);
 }
 
-static struct pending_item *hold_order(const char *name,
-                                       enum pending_cause cause)
+static struct pending_item *hold_order(const char *name, enum obstacle cause)
 {
     struct pending_item *o = pending_store_new(pending_store_of(&lab.core),
                                                "club", name, lab.directory);
@@ -185,11 +184,11 @@ static void itemcmd_list_and_clear_stopped(void **state)
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
     pending_open(&lab.core);
-    hold_order("failed", PENDING_FAILED);
-    hold_order("failed too", PENDING_FAILED);
-    pending_store_set_paused(hold_order("paused", PENDING_NO_HOLDER), true);
+    hold_order("failed", OBSTACLE_FAILED);
+    hold_order("failed too", OBSTACLE_FAILED);
+    pending_store_set_paused(hold_order("paused", OBSTACLE_NO_HOLDER), true);
     assert_int_equal(pending_control_clear(&lab.core), 2);
-    hold_order("failed", PENDING_FAILED);
+    hold_order("failed", OBSTACLE_FAILED);
     run(itemcmd_clear, 3, NULL);
     assert_int_equal(index_count(lab.core.index, NULL), 1);
     assert_non_null(index_named(lab.core.index, "paused", NULL));

@@ -22,6 +22,7 @@
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -410,7 +411,7 @@ void transfer_row_fill(struct core *c, const struct index_row *row,
     (void)out;
 }
 
-bool transfer_row_is_unreadable(const struct index_row *row)
+bool copy_is_unreadable(const struct index_row *row)
 {
     (void)row;
     return false;

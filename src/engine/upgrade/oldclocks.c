@@ -9,7 +9,7 @@
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_entry.h"
+#include "engine/sync/obstacle/obstacle_entry.h"
 #include "engine/sync/follow/follow_waits.h"
 #include "engine/upgrade/upgrade_step.h"
 #include "msgq/status.h"
@@ -31,7 +31,7 @@ static void take_time(struct follow_waits *waits, const char *key,
 {
     struct follow_wait *w = follow_waits_get(waits, key);
 
-    if (waited_ms > w->clock.waited_ms && entry <= STALL_ENTRIES) {
+    if (waited_ms > w->clock.waited_ms && entry <= RULE_ENTRY_LAST) {
         w->clock.waited_ms = waited_ms;
         w->entry = entry;
     }
@@ -66,12 +66,12 @@ static void convert_entries_of_rule(void *arg, const struct profiledb_row *rule)
         return; /* follow_rule.c reports it */
     }
     key = follow_waits_key(slash + 1, by, name);
-    for (enum follow_stall stall = 0; stall < STALL_ENTRIES; stall++) {
-        char *id = follow_entry_id(stall, group, by, name);
+    for (enum rule_entry kind = 1; kind <= RULE_ENTRY_LAST; kind++) {
+        char *id = obstacle_entry_id(kind, group, by, name);
         const struct row_status *entry = status_find(&c->entries, id);
 
         if (entry != NULL && entry->is_temporary && !entry->has_ended) {
-            take_time(&c->waits, key, entry->lasted_ms, 1 + stall);
+            take_time(&c->waits, key, entry->lasted_ms, kind);
         }
         free(id);
     }

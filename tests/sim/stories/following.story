@@ -194,3 +194,17 @@ until status note no_holder
 expect copy home/album is queued
 seeder on
 await get
+
+# One row of the table of obstacles is enough for all who report it.
+story an-added-obstacle-is-shown-everywhere
+publish add a
+seeder off
+hold obstacle
+$ follow family album --into home
+rest
+$ why album => ok "the moon is full"
+$ downloads => ok "moon"
+$ follows => ok "the moon is full"
+expect status entry "the moon is full"
+release obstacle
+seeder on

@@ -35,6 +35,12 @@ static bool is_outcome(const char *word, int code)
     return strcmp(word, "fails") == 0 || strcmp(word, err_word(code)) == 0;
 }
 
+static bool has_text(unsigned request, const char *part)
+{
+    return strstr(sim_answer_text(request), part) != NULL ||
+           strstr(sim_answer_json(request), part) != NULL;
+}
+
 static void check_outcome(const struct story_act *a, unsigned request)
 {
     const int code = sim_await(request);
@@ -46,7 +52,7 @@ static void check_outcome(const struct story_act *a, unsigned request)
         fits = is_outcome(strsep(&rest, "|"), code);
     }
     free(words);
-    if (!fits || (a->message != NULL && strstr(message, a->message) == NULL)) {
+    if (!fits || (a->message != NULL && !has_text(request, a->message))) {
         sim_trace_rows();
         sim_fail("the answer is %s: %s", code == 0 ? "ok" : err_word(code),
                  message);

@@ -16,10 +16,11 @@
  * publication   a share does not reach it
  * confirmation  it lists a share, but its answer does not arrive
  * new-pieces    the lab's seeder sends only pieces that the user has deleted
- * old-pieces    it sends only the others */
+ * old-pieces    it sends only the others
+ * obstacle      whatever holds a download back is replaced (obstacles.c) */
 #define HOLD                                                   \
     "workers|manifests|list|notices|publication|confirmation|" \
-    "new-pieces|old-pieces"
+    "new-pieces|old-pieces|obstacle"
 
 const struct form act_forms[] = {
     /* Commands that were sent with "&". A missing label means the newest open

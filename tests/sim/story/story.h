@@ -37,8 +37,9 @@
  * "$" begins a command of p2ptui, as typed on its ":" line. The story waits
  * for the answer, which must be a success. The command may end with:
  *
- *   => OUTCOME ["TEXT"]   another result, and a part of its message. OUTCOME is
- *                         ok, fails, any, or error words such as busy|exists.
+ *   => OUTCOME ["TEXT"]   another result, and a part of its message or JSON.
+ *                         OUTCOME is ok, fails, any, or error words such as
+ *                         busy|exists.
  *   & or &LABEL           do not wait
  *
  * No command may be unanswered after the last line. Outside the lab, the ending
@@ -147,6 +148,7 @@ enum hold {
     HOLD_CONFIRMATION,
     HOLD_NEW_PIECES,
     HOLD_OLD_PIECES,
+    HOLD_OBSTACLE,
     HOLDS
 };
 

@@ -77,9 +77,8 @@ struct core_front {
 
 /* What the floors below pending/pending.h need of it. */
 struct core_pending {
-    /* Returns its state; `row`, unless NULL, gets its cause and reason. */
-    enum transfer_state (*fill)(const struct pending_item *o,
-                                struct row_transfer *row);
+    /* Returns its enum obstacle; `reason`, unless NULL, gets the sentence. */
+    int (*describe)(const struct pending_item *o, char **reason);
     /* What it has waited for at `row` is true, or has failed. True: it goes on,
      * and its command is not answered yet. */
     bool (*take_end)(struct pending_item *o, const struct index_row *row,

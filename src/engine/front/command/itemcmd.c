@@ -31,6 +31,7 @@
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -138,7 +139,7 @@ static bool is_shared(struct core *c, const struct index_row *row)
     }
     return (t != NULL ? transfer_was_complete(t)
                       : row->state >= INDEX_COMPLETE) &&
-           transfer_row_state(c, row) != TRANSFER_STOPPED;
+           copy_state(c, row) != TRANSFER_STOPPED;
 }
 
 static void on_numbers(void *arg, const struct server_item_stats *items,
@@ -673,10 +674,9 @@ static bool is_finished(struct core *c, const struct index_row *row)
         (row->wish == INDEX_NEWEST || transfer_row_is_hidden(c, row))) {
         return false; /* an update needs it */
     }
-    return (row->is_away && !row->is_unmounted) ||
-           transfer_row_is_unreadable(row) ||
+    return (row->is_away && !row->is_unmounted) || copy_is_unreadable(row) ||
            (row->state == INDEX_COMPLETE &&
-            transfer_row_state(c, row) == TRANSFER_STOPPED);
+            copy_state(c, row) == TRANSFER_STOPPED);
 }
 
 static void no_work(void *arg)

@@ -13,6 +13,7 @@
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/pending/inquiry.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
@@ -36,7 +37,7 @@ struct lost {
 
 static bool is_lost(const struct index_row *row)
 {
-    return row != NULL && transfer_row_is_unreadable(row);
+    return row != NULL && copy_is_unreadable(row);
 }
 
 static void on_open(void *arg)

@@ -22,6 +22,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/share/sharecmd.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -316,7 +317,8 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
             mem_set_string(&t->cause, "continued");
         }
         /* Scripts know it as failed; it continues without the user. */
-        if (t->state == TRANSFER_FAILED && text_equal(t->cause, "away")) {
+        if (t->state == TRANSFER_FAILED &&
+            copy_obstacle(f->core, row) == OBSTACLE_AWAY) {
             t->state = TRANSFER_WAITING;
         }
     }

@@ -20,6 +20,7 @@
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/trackerless_copy.h"
 #include "engine/sync/location/location_monitor.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -178,7 +179,7 @@ static void on_look(void *arg, enum place_state state, const char *why)
                        : copylist_own(c, lanmsg_text(l->question, "hash"));
     const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
     const bool is_whole = g != NULL && state == PLACE_HERE &&
-                          transfer_row_state(c, row) == TRANSFER_SHARING;
+                          copy_state(c, row) == TRANSFER_SHARING;
     const bool is_of_talk = json_object_get(l->question, "talk") != NULL;
     const bool is_ours =
         !is_of_talk && json_object_get(l->question, "user_id") == NULL;
@@ -381,20 +382,16 @@ static bool has_stalled(struct copywait *w, const struct catalog_file *f)
 {
     struct core *c = w->task.core;
     const struct index_row *row = index_get_hex(c->index, f->hash);
-    struct rows rows;
 
     if (row == NULL || f->seeders > 0 || f->leechers < 2 ||
         !w->is_ahead(c, row)) {
         w->moved_ms = loop_now_ms(c->loop);
         return false;
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_row_fill(c, row, rows_add(&rows));
-    if (rows.transfers->total_up != w->uploaded) {
-        w->uploaded = rows.transfers->total_up;
+    if (copy_traffic(row).up != w->uploaded) {
+        w->uploaded = copy_traffic(row).up;
         w->moved_ms = loop_now_ms(c->loop);
     }
-    rows_close(&rows);
     return loop_now_ms(c->loop) - w->moved_ms > COPYWAIT_STALL_MS;
 }
 

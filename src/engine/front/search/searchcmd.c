@@ -19,6 +19,7 @@
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -305,7 +306,7 @@ static void describe_copy(struct core *c, const struct index_row *row,
     if (row->is_away) {
         return;
     }
-    copy->state = transfer_row_state(c, row);
+    copy->state = copy_state(c, row);
     copy->is_partial = row->is_partial;
     copy->is_complete =
         t != NULL ? transfer_was_complete(t) : row->state >= INDEX_COMPLETE;

@@ -35,7 +35,7 @@
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
-#include "engine/sync/follow/follow_entry.h"
+#include "engine/sync/obstacle/obstacle_entry.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrorstatus.h"
@@ -201,7 +201,7 @@ static bool is_about_download(const struct status *s,
         return false;
     }
     return text_equal(entry->cause, "stalled") ||
-           follow_entry_find(entry->cause) != STALL_NONE;
+           obstacle_entry_find(entry->cause) != RULE_ENTRY_NONE;
 }
 
 /* Whether the download of an entry from the last run has visibly gone on or

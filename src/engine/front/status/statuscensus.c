@@ -20,10 +20,10 @@
 #include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/pending/pending.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/replaced.h"
 #include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -45,27 +45,6 @@ enum {
     WEEK_S = 7 * 86400,
     ASK_AGAIN_S = 3600, /* since when holders are silent */
 };
-
-/* Why a copy is not up to date. Up to LAG_OTHER it is an original. */
-enum lag {
-    LAG_WATCH_BEHIND,
-    LAG_BEHIND,
-    LAG_UNLISTED,
-    LAG_AWAY,
-    LAG_PAUSED,
-    LAG_UNWATCHED,
-    LAG_OTHER, /* whatever is not declared fine */
-    LAG_CHANGED,
-    LAG_DOWNLOAD_PAUSED,
-    LAG_DOWNLOAD_STANDS,
-    LAG_DOWNLOAD_UNLISTED,
-    LAGS /* fine, or another entry tells of it */
-};
-
-static const char *const lag_words[LAGS] = {
-    "watch_behind", "newer_version", "unlisted",   "away",
-    "paused",       "not_watched",   "waiting",    "changed",
-    "paused",       "stalled",       "unavailable"};
 
 struct download_progress {
     uint64_t bytes;
@@ -93,7 +72,7 @@ struct census_pass {
     struct map *progress; /* of the census before */
     uint32_t asked;
     const char *full_directory; /* the last one that was reported as full */
-    struct counted_rows alone, silent, lags[LAGS + 1];
+    struct counted_rows alone, silent, notes[OBSTACLES];
 };
 
 static void count_row(struct counted_rows *rows, const struct index_row *row)
@@ -103,57 +82,31 @@ static void count_row(struct counted_rows *rows, const struct index_row *row)
     }
 }
 
-/* Whether the download only waits for its turn, or for the user's limit. */
-static bool is_held_back(enum transfer_cause cause)
-{
-    switch (cause) {
-    case CAUSE_QUEUE:
-    case CAUSE_CHOKED:
-    case CAUSE_PRIORITY:
-    case CAUSE_OWN_LIMIT:
-    case CAUSE_CLOCK:
-    case CAUSE_OWN_PAUSE:
-        return true;
-    default:
-        return false;
-    }
-}
-
-/* How long a download may stand still before it gets a note. */
-static int64_t patience_ms(enum transfer_cause cause)
-{
-    switch (cause) {
-    case CAUSE_NO_HOLDER:
-    case CAUSE_NO_TRACKER:
-    case CAUSE_UNREACHABLE:
-    case CAUSE_BANNED_SOURCE:
-        return STATUSCENSUS_ALONE_MS;
-    default:
-        return STILL_MS;
-    }
-}
-
 /* Of a download that no rule looks after. */
 static bool stands_still(struct census_pass *p, const struct index_row *row,
-                         enum transfer_cause cause,
-                         const struct row_transfer *t)
+                         enum obstacle obstacle)
 {
     const struct download_progress *last =
         map_get(p->progress, row->copy, INDEX_HASH);
     const int64_t now_ms = loop_now_ms(p->core->loop);
-    struct download_progress now = {t->have + t->total_down, now_ms};
+    const int64_t patience_ms = obstacle_has(obstacle, OBSTACLE_LACKS_PEERS)
+                                    ? STATUSCENSUS_ALONE_MS
+                                    : STILL_MS;
+    const struct copy_description d = copy_describe(p->core, row);
+    struct download_progress now = {d.have + copy_traffic(row).down, now_ms};
 
-    if (t->state == TRANSFER_QUEUED || t->state == TRANSFER_CHECKING) {
+    free(d.reason);
+    if (d.state == TRANSFER_QUEUED || d.state == TRANSFER_CHECKING) {
         return false;
     }
-    if (last != NULL && last->bytes == now.bytes && !is_held_back(cause)) {
+    if (last != NULL && last->bytes == now.bytes &&
+        !obstacle_has(obstacle, OBSTACLE_IS_ORDERLY)) {
         now.since_ms = last->since_ms;
     }
     free(map_put(p->census->progress, row->copy, INDEX_HASH,
                  mem_dup(&now, sizeof now)));
-    p->census->has_downloads |= t->state != TRANSFER_FAILED;
-    return t->state == TRANSFER_FAILED ||
-           now_ms - now.since_ms >= patience_ms(cause);
+    p->census->has_downloads |= d.state != TRANSFER_FAILED;
+    return d.state == TRANSFER_FAILED || now_ms - now.since_ms >= patience_ms;
 }
 
 /* Takes `message`. */
@@ -213,34 +166,28 @@ static void add_full_disk(struct census_pass *p, const struct index_row *row,
 /* True if it has decayed. */
 static bool ask_transfer(struct census_pass *p, const struct index_row *row)
 {
-    const enum transfer_cause cause = pending_cause_of_row(p->core, row);
-    const bool lacks_room = cause == CAUSE_DISK_FULL || cause == CAUSE_QUOTA;
+    const struct transfer *t = copy_shown_transfer(row);
+    const enum obstacle obstacle = copy_obstacle(p->core, row);
     const bool is_unattended = row->state == INDEX_INCOMPLETE &&
                                !follow_status_covers(p->core, row) &&
                                !transfer_is_going(row->transfer);
-    struct row_transfer *t;
-    struct rows rows;
-    bool has_decayed;
 
-    if (row->state != INDEX_DAMAGED && !lacks_room && !is_unattended) {
-        return false;
-    }
-    rows_init(&rows, ROWS_TRANSFERS);
-    t = rows_add(&rows);
-    transfer_row_fill(p->core, row, t);
-    has_decayed = t->has_decayed;
-    if (has_decayed) {
+    if (t != NULL && transfer_has_decayed(t)) {
+        char *path = mem_join(row->directory, row->file_name);
+
         add_damage(p, row, "decayed",
                    mem_printf(_("%s has bit rot: its content changed on disk, "
                                 "but its timestamps did not."),
-                              t->path));
-    } else if (lacks_room) {
-        add_full_disk(p, row, t->cause);
-    } else if (is_unattended && stands_still(p, row, cause, t)) {
-        count_row(&p->lags[LAG_DOWNLOAD_STANDS], row);
+                              path));
+        free(path);
+        return true;
     }
-    rows_close(&rows);
-    return has_decayed;
+    if (obstacle_has(obstacle, OBSTACLE_NEEDS_SPACE)) {
+        add_full_disk(p, row, obstacle_type(obstacle)->word);
+    } else if (is_unattended && stands_still(p, row, obstacle)) {
+        count_row(&p->notes[OBSTACLE_NOT_MOVING], row);
+    }
+    return false;
 }
 
 static void count_original(struct census_pass *p, const struct index_row *row)
@@ -266,7 +213,7 @@ static void count_original(struct census_pass *p, const struct index_row *row)
 }
 
 /* A watch or a served directory tells of its own disk (mirrorstatus.h). */
-static enum lag judge_original(struct core *c, const struct index_row *row)
+static enum obstacle judge_original(struct core *c, const struct index_row *row)
 {
     const bool is_watched = row->is_watched || row->is_served;
     const struct catalog_file *newer =
@@ -274,39 +221,41 @@ static enum lag judge_original(struct core *c, const struct index_row *row)
 
     if (newer != NULL) {
         if (follow_status_updates(c, row)) { /* the rule tells of trouble */
-            return LAGS;
+            return OBSTACLE_NONE;
         }
-        return row->is_watched ? LAG_WATCH_BEHIND : LAG_BEHIND;
+        return row->is_watched ? OBSTACLE_WATCH_BEHIND : OBSTACLE_NEWER_VERSION;
     }
     if (row->is_withdrawn) {
         return row->wish == INDEX_NEWEST || additions_is_row(row)
-                   ? LAGS
-                   : LAG_UNLISTED;
+                   ? OBSTACLE_NONE
+                   : OBSTACLE_UNLISTED;
     }
     if (row->is_away) {
         /* A watch reports that itself, unless a pause keeps it from sharing. */
-        return is_watched && !row->is_paused ? LAGS : LAG_AWAY;
+        return is_watched && !row->is_paused ? OBSTACLE_NONE
+                                             : OBSTACLE_ORIGINAL_AWAY;
     }
     if (row->state == INDEX_DAMAGED || row->files_new > 0) {
         if (!is_watched) {
-            return LAG_UNWATCHED;
+            return OBSTACLE_NOT_WATCHED;
         }
-        return row->is_paused ? LAG_PAUSED : LAGS;
+        return row->is_paused ? OBSTACLE_UNSHARED : OBSTACLE_NONE;
     }
-    switch (transfer_row_state(c, row)) {
+    switch (copy_state(c, row)) {
     case TRANSFER_SHARING:
     case TRANSFER_HASHING:
     case TRANSFER_PUBLISHING:
     case TRANSFER_CHECKING:
     case TRANSFER_LOADING:
     case TRANSFER_QUEUED:
-        return LAGS;
+        return OBSTACLE_NONE;
     default:
         if (row->is_paused) {
-            return LAG_PAUSED;
+            return OBSTACLE_UNSHARED;
         }
-        return route_is_open(c, row->group) && !row->is_standby ? LAG_OTHER
-                                                                : LAGS;
+        return route_is_open(c, row->group) && !row->is_standby
+                   ? OBSTACLE_NOT_OFFERED
+                   : OBSTACLE_NONE;
     }
 }
 
@@ -325,116 +274,111 @@ static bool has_mass_change(struct core *c, const struct index_row *row)
            (mass.noted_until > clock_wall() && mass.restored == row->serial);
 }
 
-static enum lag judge(struct core *c, const struct index_row *row)
+static enum obstacle judge(struct core *c, const struct index_row *row)
 {
     const char *user = profile_user_id(c->profile);
-    enum lag lag = LAGS;
+    enum obstacle obstacle = OBSTACLE_NONE;
 
     if (row->is_original && text_equal(row->by, user)) {
-        lag = judge_original(c, row);
+        obstacle = judge_original(c, row);
     } else if (row->state == INDEX_DAMAGED && !row->is_away && user != NULL &&
                !additions_is_continued(c->index, row, user)) {
-        lag = LAG_CHANGED;
+        obstacle = OBSTACLE_CHANGED;
     } else if (row->state == INDEX_INCOMPLETE && row->is_paused &&
                row->role == INDEX_MAIN && row->wish == INDEX_THIS_VERSION &&
                !follow_status_covers(c, row) && !has_mass_change(c, row)) {
-        lag = LAG_DOWNLOAD_PAUSED;
+        obstacle = OBSTACLE_PAUSED;
     } else if (row->state == INDEX_INCOMPLETE && row->is_retired &&
                row->wish == INDEX_NOT_WANTED && row->role == INDEX_MAIN &&
                !transfer_is_going(row->transfer) &&
                !follow_status_covers(c, row) &&
                transfer_row_named(c, row->group, row->name) == NULL) {
-        return LAG_DOWNLOAD_UNLISTED; /* no list shows it */
+        return OBSTACLE_WITHDRAWN; /* no list shows it */
     }
-    if (lag != LAGS &&
+    if (obstacle != OBSTACLE_NONE &&
         (transfer_is_going(row->transfer) || sharing_is_at(c, row) ||
          transfer_row_is_hidden(c, row))) {
-        return LAGS;
+        return OBSTACLE_NONE;
     }
-    return lag;
+    return obstacle;
 }
 
-/* The reason that its row gives, or else ours; free(). */
-static char *explain_lag(struct core *c, const struct index_row *row,
-                         enum lag lag)
+/* The obstacle's sentence, or else the reason that its row gives; free(). */
+static char *explain(struct core *c, const struct index_row *row,
+                     enum obstacle obstacle)
 {
-    struct rows rows;
-    char *why;
+    char *why = obstacle_sentence(obstacle);
 
-    switch (lag) {
-    case LAG_WATCH_BEHIND:
-    case LAG_BEHIND:
-        return original_describe_behind(original_newer(c, row)->hash, NULL);
-    case LAG_UNLISTED:
-    case LAG_DOWNLOAD_UNLISTED:
-        return mem_strdup(_("it is no longer in the group's list"));
-    case LAG_PAUSED: /* also by `unserve` */
-        return mem_strdup(_("you stopped sharing it"));
-    case LAG_DOWNLOAD_PAUSED:
-        return mem_strdup(_("you paused it"));
-    default:
-        break;
+    if (obstacle == OBSTACLE_WATCH_BEHIND ||
+        obstacle == OBSTACLE_NEWER_VERSION) {
+        why = original_describe_behind(original_newer(c, row)->hash, NULL);
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_row_fill(c, row, rows_add(&rows));
-    why =
-        mem_strdup(rows.transfers->reason != NULL ? rows.transfers->reason
-                   : lag == LAG_CHANGED
-                       ? _("files were changed or removed; 'verify' names them")
-                       : _("see 'why'"));
-    rows_close(&rows);
-    return why;
+    if (why == NULL) {
+        why = copy_describe(c, row).reason;
+    }
+    if (why == NULL && obstacle == OBSTACLE_CHANGED) {
+        why =
+            mem_strdup(_("files were changed or removed; 'verify' names them"));
+    }
+    return why != NULL ? why : mem_strdup(_("see 'why'"));
 }
 
-static void add_lag(const struct census_pass *p, enum lag lag)
+static char *advise(const struct census_pass *p, const struct index_row *row,
+                    enum obstacle_remedy remedy)
 {
-    const struct index_row *row = p->lags[lag].first;
-    char *name = spelling_shown(row->name),
-         *why = explain_lag(p->core, row, lag);
-    char *some = status_first_of(name, p->lags[lag].count);
-    char *path = mem_join(row->directory, row->file_name);
+    char *operand = NULL, *command = NULL;
+
+    if (remedy == REMEDY_SHARE && !additions_is_row(row)) {
+        operand = mem_join(row->directory, row->file_name);
+        command = status_command("share", operand, row->group, NULL);
+    } else if (remedy == REMEDY_RESUME) {
+        operand = transfer_row_operand(p->core, p->catalog, row);
+        command = status_command("resume", row->group, operand, NULL);
+    }
+    free(operand);
+    return command;
+}
+
+static void add_note(const struct census_pass *p, enum obstacle obstacle)
+{
+    const struct obstacle_type *type = obstacle_type(obstacle);
+    const struct index_row *row = p->notes[obstacle].first;
+    char *name = spelling_shown(row->name);
+    char *some = status_first_of(name, p->notes[obstacle].count);
+    char *why = explain(p->core, row, obstacle);
     struct status_entry e = {
-        .key = lag_words[lag],
+        .kind = STATUS_UNPUBLISHED,
+        .key = type->note_key != NULL ? type->note_key : type->word,
         .group = row->group,
         .name = row->name,
-        .cause = lag_words[lag == LAG_WATCH_BEHIND ? LAG_BEHIND : lag],
-        .count = p->lags[lag].count,
-        .is_temporary = lag == LAG_WATCH_BEHIND};
+        .cause = type->word,
+        .count = p->notes[obstacle].count,
+        .is_temporary = obstacle_has(obstacle, OBSTACLE_IS_TEMPORARY),
+        .command = advise(p, row, type->remedy)};
 
-    if (lag == LAG_CHANGED) {
+    if (type->note == NOTE_CHANGED) {
         e.kind = STATUS_CHANGED;
         e.message = mem_printf(_("Your copy of %s is not as it was shared: %s"),
                                some, why);
-    } else if (lag >= LAG_DOWNLOAD_PAUSED) {
+    } else if (type->note == NOTE_STOPPED) {
         e.kind = STATUS_BEHIND;
         e.message =
             mem_printf(_("The download of %s has stopped: %s"), some, why);
-    } else if (lag == LAG_UNWATCHED) {
-        e.kind = STATUS_UNPUBLISHED;
+    } else if (type->note == NOTE_NOT_PUBLISHED) {
         e.message = mem_printf(_("Your changes to %s are not shared."), some);
     } else {
-        e.kind = STATUS_UNPUBLISHED;
         e.message = mem_printf(
             _("The group does not get %s from this computer: %s"), some, why);
     }
-    if (lag == LAG_UNWATCHED && !additions_is_row(row)) {
-        e.command = status_command("share", path, row->group, NULL);
-    } else if (lag == LAG_PAUSED || lag == LAG_DOWNLOAD_PAUSED) {
-        char *operand = transfer_row_operand(p->core, p->catalog, row);
-
-        e.command = status_command("resume", row->group, operand, NULL);
-        free(operand);
-    }
     status_add(p->list, e);
-    free(path);
-    free(some);
     free(why);
+    free(some);
     free(name);
 }
 
 static void look_at(struct census_pass *p, const struct index_row *row)
 {
-    enum lag lag = judge(p->core, row);
+    enum obstacle obstacle = judge(p->core, row);
 
     if (replaced_has(row)) {
         add_damage(p, row, "replaced",
@@ -442,14 +386,14 @@ static void look_at(struct census_pass *p, const struct index_row *row)
                                 "replaced by unknown ones. If you did not do "
                                 "that, it may be ransomware."),
                               row->directory, row->file_name));
-        lag = LAGS;
+        obstacle = OBSTACLE_NONE;
     } else if ((row->state == INDEX_DAMAGED ||
                 (row->state == INDEX_INCOMPLETE && !row->is_paused &&
                  p->asked++ < ASKED_MAX)) &&
                ask_transfer(p, row)) {
-        lag = LAGS;
+        obstacle = OBSTACLE_NONE;
     }
-    count_row(&p->lags[lag], row);
+    count_row(&p->notes[obstacle], row);
     statusselection_add(p->core, row, p->list);
     if (row->is_original) {
         if (!row->is_withdrawn && !row->is_paused) {
@@ -583,9 +527,9 @@ static struct statuscensus_group *take_group(struct core *c, const char *name,
     while ((row = index_next_copy(c->index, name, &cursor)) != NULL) {
         look_at(&p, row);
     }
-    for (enum lag lag = 0; lag < LAGS; lag++) {
-        if (p.lags[lag].count > 0) {
-            add_lag(&p, lag);
+    for (enum obstacle obstacle = 1; obstacle < OBSTACLES; obstacle++) {
+        if (p.notes[obstacle].count > 0) {
+            add_note(&p, obstacle);
         }
     }
     if (p.alone.count > 0) {

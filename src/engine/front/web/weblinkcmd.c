@@ -26,6 +26,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/location/location_monitor.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -585,22 +586,17 @@ void weblinkcmd_make(struct core *c, const struct command *command)
 static char *trouble_of(struct core *c, const struct catalog_file *f)
 {
     const struct index_row *held = index_wanted_hex(c->index, f->hash);
-    struct row_transfer *row;
-    struct rows rows;
     char *why = NULL;
 
     if (held != NULL) {
-        rows_init(&rows, ROWS_TRANSFERS);
-        row = rows_add(&rows);
-        transfer_row_fill(c, held, row);
-        if (row->state == TRANSFER_CHECKING) {
+        const enum transfer_state state = copy_state(c, held);
+
+        if (state == TRANSFER_CHECKING) {
             why = mem_strdup(_("it may have changed, and is being checked"));
-        } else if (row->state == TRANSFER_FAILED ||
-                   row->state == TRANSFER_WAITING ||
+        } else if (state == TRANSFER_FAILED || state == TRANSFER_WAITING ||
                    webroute_is_spoiled(held)) {
-            why = mem_strdup(row->reason);
+            why = copy_describe(c, held).reason;
         }
-        rows_close(&rows);
     }
     if (why == NULL && (held == NULL || held->state < INDEX_COMPLETE) &&
         f->seeders + f->near_seeders == 0) {

@@ -8,33 +8,22 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/peers/policy/budget.h"
-#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "msgq/rows.h"
 #include "util/text.h"
 
-bool webpause_stops_download(const struct row_transfer *row)
+bool webpause_stops_download(struct core *c, const struct index_row *row)
 {
-    return row->state != TRANSFER_SHARING &&
-           (text_equal(row->cause, "own_pause") ||
-            text_equal(row->cause, "their_pause"));
+    return copy_state(c, row) != TRANSFER_SHARING &&
+           obstacle_has(copy_obstacle(c, row), OBSTACLE_IS_PAUSE);
 }
 
 static bool is_download_paused(struct core *c, const struct catalog_file *f)
 {
     const struct index_row *held = index_wanted_hex(c->index, f->hash);
-    struct row_transfer *row;
-    struct rows rows;
-    bool is_paused;
 
-    if (held == NULL || held->state >= INDEX_COMPLETE) {
-        return false;
-    }
-    rows_init(&rows, ROWS_TRANSFERS);
-    row = rows_add(&rows);
-    transfer_row_fill(c, held, row);
-    is_paused = webpause_stops_download(row);
-    rows_close(&rows);
-    return is_paused;
+    return held != NULL && held->state < INDEX_COMPLETE &&
+           webpause_stops_download(c, held);
 }
 
 bool webpause_stops_item(struct core *c, const char *group,

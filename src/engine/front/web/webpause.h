@@ -8,10 +8,10 @@
 
 struct catalog_file;
 struct core;
-struct row_transfer;
+struct index_row;
 
 /* Whether this download waits for a pause to end, here or at its seeders. */
-bool webpause_stops_download(const struct row_transfer *row);
+bool webpause_stops_download(struct core *c, const struct index_row *row);
 
 /* Whether a pause stops the sending of item `f` of `group`, or the
  * download of what this computer lacks of it. */

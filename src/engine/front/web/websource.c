@@ -28,6 +28,7 @@
 #include "engine/peers/server/mailbox.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/pending/pending.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -344,7 +345,7 @@ static int examine(struct websource *s)
         return P2P_ECANCELED;
     }
     if (row == NULL || row->order != NULL) {
-        rv = row != NULL ? refusal_of(c->pending->fill(row->order, NULL)) : 0;
+        rv = row != NULL ? refusal_of(copy_state(c, row)) : 0;
         return rv < 0 ? rv : order(s);
     }
     if (transfer_must_wait(c, row)) {
@@ -368,11 +369,10 @@ static int examine(struct websource *s)
     return rv < 0 ? rv : lend(s, t);
 }
 
-static bool lacks_seeder(const struct websource *s,
-                         const struct row_transfer *row)
+static bool lacks_seeder(const struct websource *s, enum transfer_state state)
 {
     return s->turn.look == LOOK_FOR_GAP &&
-           (row->state == TRANSFER_LOADING || row->state == TRANSFER_WAITING);
+           (state == TRANSFER_LOADING || state == TRANSFER_WAITING);
 }
 
 /* P2P_EAGAIN while waiting may help. It is futile if the order has failed or is
@@ -386,28 +386,25 @@ static int judge_wait(const struct websource *s, int64_t waited_ms)
     const struct catalog *k = filelist_loaded(c->files, s->group);
     const struct catalog_file *f =
         k != NULL ? catalog_get(k, s->listing.hash) : NULL;
-    struct row_transfer *row;
-    struct rows rows;
-    int rv = P2P_EAGAIN;
+    const bool has_seeder = f != NULL && f->seeders + f->near_seeders > 0;
+    enum obstacle obstacle;
 
     if (held == NULL) {
         return s->has_ordered ? futile : P2P_EAGAIN;
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    row = rows_add(&rows);
-    transfer_row_fill(c, held, row);
-    if (webpause_stops_download(row)) {
-        rv = WEBSOURCE_EPAUSED;
-    } else if (text_equal(row->cause, "waiting") ||
-               text_equal(row->cause, "damaged") ||
-               (text_equal(row->cause, "no_holder") &&
-                (f == NULL || f->seeders + f->near_seeders == 0))) {
-        rv = futile;
-    } else if (lacks_seeder(s, row) && waited_ms >= WEBSOURCE_SEEDER_MS) {
-        rv = P2P_ETIMEDOUT;
+    if (webpause_stops_download(c, held)) {
+        return WEBSOURCE_EPAUSED;
     }
-    rows_close(&rows);
-    return rv;
+    obstacle = copy_obstacle(c, held);
+    if (obstacle_has(obstacle, OBSTACLE_IS_FUTILE) ||
+        (obstacle == OBSTACLE_NO_HOLDER && !has_seeder)) {
+        return futile;
+    }
+    if (lacks_seeder(s, copy_state(c, held)) &&
+        waited_ms >= WEBSOURCE_SEEDER_MS) {
+        return P2P_ETIMEDOUT;
+    }
+    return P2P_EAGAIN;
 }
 
 static enum playback_need need_of(const struct websource *s, int64_t waited_ms)

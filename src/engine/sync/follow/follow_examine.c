@@ -25,6 +25,7 @@
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_missing.h"
@@ -131,7 +132,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
     }
     i->needs_look = false;
     facts->is_checking = follow_examine_is_checking(row);
-    if (transfer_row_is_unreadable(row)) {
+    if (copy_is_unreadable(row)) {
         damage = mem_strdup(_("its record is damaged; share or download it "
                               "again at the same path, or 'forget' it"));
     } else if (row->transfer != NULL && !facts->is_checking) {

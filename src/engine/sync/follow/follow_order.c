@@ -18,6 +18,7 @@
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -59,9 +60,8 @@ void follow_order_fail(struct follow_item *i, enum follow_state state,
 
 void follow_order_ask_consent(struct follow_item *i)
 {
-    follow_order_fail(
-        i, FOLLOW_HIDDEN,
-        _("it has hidden names; allow them when you follow (--hidden)"));
+    follow_order_fail(i, FOLLOW_HIDDEN,
+                      _(obstacle_type(OBSTACLE_HIDDEN)->sentence));
 }
 
 /* A copy that takes over gets the selection of the old one, unless the rule has
@@ -342,5 +342,5 @@ bool follow_order_is_moving(const struct follow_item *i)
         return !transfer_queue_is_stalled(row->transfer) &&
                !transfer_queue_is_parked(row->transfer);
     }
-    return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
+    return row != NULL && copy_state(c, row) == TRANSFER_QUEUED;
 }

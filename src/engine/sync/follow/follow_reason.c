@@ -14,8 +14,8 @@
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/commalist.h"
@@ -35,21 +35,17 @@ static char *why_stalled(const struct follow_item *i,
                          const struct index_row *row)
 {
     struct core *c = i->rule->all->core;
-    struct rows rows;
-    struct row_transfer *t;
-    char *why = NULL;
+    const bool is_fresh =
+        loop_now_ms(c->loop) - i->since_ms < FILELIST_FRESH_MS;
+    struct copy_description d = copy_describe(c, row);
 
-    rows_init(&rows, ROWS_TRANSFERS);
-    t = rows_add(&rows);
-    transfer_row_fill(c, row, t);
-    if (t->reason == NULL && t->have < t->size) {
-        why = mem_strdup(_("its download is not moving"));
-    } else if (!text_equal(t->cause, "no_holder") ||
-               loop_now_ms(c->loop) - i->since_ms >= FILELIST_FRESH_MS) {
-        why = mem_strdup(t->reason);
+    if (d.reason == NULL && d.have < d.size) {
+        return mem_strdup(_("its download is not moving"));
     }
-    rows_close(&rows);
-    return why;
+    if (d.obstacle == OBSTACLE_NO_HOLDER && is_fresh) {
+        mem_set_string(&d.reason, NULL);
+    }
+    return d.reason;
 }
 
 static const struct catalog *catalog_of(const struct follow_item *i)
@@ -154,12 +150,11 @@ char *follow_reason_of_item(const struct follow_item *i)
     case FOLLOW_REMOVED:
         return why_removed(i);
     case FOLLOW_AWAY:
-        return mem_strdup(_("its disk is not mounted"));
+        return obstacle_sentence(OBSTACLE_AWAY);
     case FOLLOW_NO_ROOM:
         return why_no_room(i);
     case FOLLOW_ORIGINAL:
-        return mem_strdup(_("your copy is an original, and is never updated; "
-                            "download the new version to another path"));
+        return obstacle_sentence(OBSTACLE_ORIGINAL);
     case FOLLOW_DAMAGED:
     case FOLLOW_BLOCKED:
     case FOLLOW_HIDDEN:
@@ -169,7 +164,7 @@ char *follow_reason_of_item(const struct follow_item *i)
         break;
     }
     if (i->state == FOLLOW_COMING && row == NULL) {
-        why = mem_strdup(_("you paused it"));
+        why = obstacle_sentence(OBSTACLE_PAUSED);
     } else if (i->state == FOLLOW_COMING && !follow_order_is_moving(i)) {
         why = why_stalled(i, row);
     }

@@ -19,6 +19,7 @@
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/original.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -265,7 +266,7 @@ static void resume_failed(struct follow_item *i)
 
     if (i->resume_ms > follow_rule_now_ms(r) || row == NULL ||
         row->order != NULL || row->is_away || row->state != INDEX_INCOMPLETE ||
-        row->is_paused || transfer_row_state(c, row) != TRANSFER_FAILED ||
+        row->is_paused || copy_state(c, row) != TRANSFER_FAILED ||
         (is_due && transfer_must_wait(c, row))) {
         return;
     }

@@ -18,12 +18,12 @@
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/pending.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
-#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "util/clock.h"
@@ -49,11 +49,16 @@ enum weight {
 /* The items that share one entry of `status`. */
 struct stalled_items {
     const struct follow_item *first;
-    enum follow_stall stall; /* of `first`, as is `weight` */
+    enum obstacle obstacle; /* of `first`, as is `weight` */
     enum weight weight;
     unsigned count, filed, dismissed;
     uint64_t bytes;
 };
+
+static const struct rule_entry_type *entry_type_of(enum obstacle obstacle)
+{
+    return obstacle_entry_type(follow_obstacle_entry(obstacle));
+}
 
 static bool is_stored(const struct follow_rule *r)
 {
@@ -109,17 +114,16 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
 
 /* The reason that the item's download gives, or NULL. A folder may have files
  * that stay published, but that its author cannot send. free(). */
-static char *explain_download(enum follow_stall stall,
-                              const struct follow_item *i)
+static char *explain_download(const struct stalled_items *s)
 {
+    const struct follow_item *i = s->first;
     struct core *c = i->rule->all->core;
     const struct index_row *row = index_wanted(c->index, i->hash);
-    struct row_transfer *t;
-    struct rows rows;
+    struct copy_description d;
     char *why;
 
     if (row == NULL || i->state != FOLLOW_COMING ||
-        follow_stall_is_failing(i)) {
+        follow_obstacle_is_failing(i)) {
         return NULL;
     }
     if (follow_clock_is_overdue(&i->wait->clock) &&
@@ -127,18 +131,15 @@ static char *explain_download(enum follow_stall stall,
         return mem_strdup(_("data arrives, but none of what was missing three "
                             "days ago, and the download does not finish"));
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    t = rows_add(&rows);
-    transfer_row_fill(c, follow_stall_source(c, row), t);
-    if (stall == STALL_NO_HOLDER && row->is_directory && t->have > 0 &&
-        t->reason != NULL) {
-        why = mem_printf(
-            _("%s. To do without these files, repeat 'follow' with --exclude"),
-            t->reason);
-    } else {
-        why = mem_strdup(t->reason);
+    d = copy_describe(c, follow_obstacle_source(c, row));
+    if (follow_obstacle_entry(s->obstacle) != RULE_ENTRY_NO_HOLDER ||
+        !row->is_directory || d.have == 0 || d.reason == NULL) {
+        return d.reason;
     }
-    rows_close(&rows);
+    why = mem_printf(
+        _("%s. To do without these files, repeat 'follow' with --exclude"),
+        d.reason);
+    free(d.reason);
     return why;
 }
 
@@ -156,29 +157,29 @@ static char *explain_absence(const struct index_row *copy)
 }
 
 /* The reason to show for the entry's first item. The caller frees it. */
-static char *explain(enum follow_stall stall, const struct stalled_items *s)
+static char *explain(const struct stalled_items *s)
 {
     const struct follow_item *i = s->first;
     char *why;
 
-    if (stall == STALL_MAX) {
-        return mem_strdup(_("the rule's --max leaves no room"));
+    if (s->obstacle == OBSTACLE_OVER_MAX) {
+        return obstacle_sentence(s->obstacle);
     }
-    if (stall == STALL_MOVED) {
-        return explain_absence(follow_stall_copy(i));
+    if (follow_obstacle_entry(s->obstacle) == RULE_ENTRY_MOVED) {
+        return explain_absence(follow_obstacle_copy(i));
     }
-    why = explain_download(stall, i);
+    why = explain_download(s);
     why = why != NULL ? why : follow_reason_of_item(i);
     why = why != NULL ? why : mem_strdup(i->why);
     return why != NULL ? why : mem_strdup(_("its download is not moving"));
 }
 
-static char *describe(enum follow_stall stall, const struct stalled_items *s)
+static char *describe(const struct stalled_items *s)
 {
-    char *name = spelling_shown(s->first->name), *why = explain(stall, s);
+    char *name = spelling_shown(s->first->name), *why = explain(s);
     char *some = status_first_of(name, s->count), *text;
 
-    if (follow_entry_get(stall)->kind == STATUS_BEHIND) {
+    if (entry_type_of(s->obstacle)->kind == STATUS_BEHIND) {
         text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
     } else if (s->count == 1) {
         text = mem_printf(_("%s is not downloaded: %s"), name, why);
@@ -195,16 +196,16 @@ static char *describe(enum follow_stall stall, const struct stalled_items *s)
     return text;
 }
 
-static char *advise(enum follow_stall stall, const struct stalled_items *s)
+static char *advise(const struct stalled_items *s)
 {
     const struct follow_rule *r = s->first->rule;
 
-    switch (stall) {
-    case STALL_MAX:
+    switch (obstacle_type(s->obstacle)->remedy) {
+    case REMEDY_RAISE_MAX:
         return repeat_rule(s->first, r->used + s->bytes, "");
-    case STALL_OCCUPIED:
+    case REMEDY_ADOPT:
         return repeat_rule(s->first, r->max, "--adopt");
-    case STALL_HIDDEN:
+    case REMEDY_HIDDEN:
         return repeat_rule(s->first, r->max, "--hidden");
     default:
         return NULL;
@@ -215,7 +216,7 @@ static char *advise(enum follow_stall stall, const struct stalled_items *s)
 static void add_entry(const struct follow_rule *r, struct status_entry e,
                       struct rows *list)
 {
-    char *key = follow_entry_key(e.cause, r->by, r->name);
+    char *key = obstacle_entry_key(e.cause, r->by, r->name);
 
     e.key = key;
     e.group = r->group;
@@ -225,23 +226,24 @@ static void add_entry(const struct follow_rule *r, struct status_entry e,
 
 /* The entry's id comes from `home`, but its kind and cause from its first item.
  * The two differ when the cause of an overdue item has changed. */
-static void add_stall(struct rows *list, enum follow_stall home,
+static void add_stall(struct rows *list, enum rule_entry home,
                       const struct stalled_items *s)
 {
     const struct follow_rule *r = s->first->rule;
-    const enum follow_stall stall = s->stall;
+    const enum rule_entry entry = follow_obstacle_entry(s->obstacle);
     const size_t n = list->count;
 
     add_entry(r,
-              (struct status_entry){
-                  .kind = follow_entry_get(home)->kind,
-                  .name = s->first->name,
-                  .is_problem = s->weight >= WEIGHT_OVERDUE_WITHOUT_CAUSE,
-                  .cause = follow_entry_get(home)->cause,
-                  .count = s->count,
-                  .message = stall == STALL_HIDDEN ? follow_reason_of_hidden(r)
-                                                   : describe(stall, s),
-                  .command = advise(stall, s)},
+              (struct status_entry){.kind = obstacle_entry_type(home)->kind,
+                                    .name = s->first->name,
+                                    .is_problem = s->weight >=
+                                                  WEIGHT_OVERDUE_WITHOUT_CAUSE,
+                                    .cause = obstacle_entry_type(home)->cause,
+                                    .count = s->count,
+                                    .message = entry == RULE_ENTRY_HIDDEN
+                                                   ? follow_reason_of_hidden(r)
+                                                   : describe(s),
+                                    .command = advise(s)},
               list);
     if (list->count == n) {
         return;
@@ -249,9 +251,10 @@ static void add_stall(struct rows *list, enum follow_stall home,
     /* The waits keep a dismissal while a new version is examined and the entry
      * is absent. Their clocks stand still, so the entry must not return. */
     list->status[n].is_dismissed = s->dismissed == s->count;
-    if (stall != home) {
-        list->status[n].kind = follow_entry_get(stall)->kind;
-        mem_set_string(&list->status[n].cause, follow_entry_get(stall)->cause);
+    if (entry != home) {
+        list->status[n].kind = obstacle_entry_type(entry)->kind;
+        mem_set_string(&list->status[n].cause,
+                       obstacle_entry_type(entry)->cause);
     }
 }
 
@@ -343,14 +346,13 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
 /* Whether the item is "filed": a single file that the user has moved or deleted
  * under a rule for the whole group. That is normal tidying, and is reported
  * only if it happens to many files. */
-static bool is_filed(const struct follow_item *i, enum follow_stall stall)
+static bool is_filed(const struct follow_item *i, enum obstacle obstacle)
 {
     const struct catalog *k;
     const struct catalog_file *f;
     char hash[CARD_HASH_SIZE];
 
-    if (i->rule->name != NULL ||
-        (stall != STALL_FILED && stall != STALL_REMOVED)) {
+    if (i->rule->name != NULL || !obstacle_has(obstacle, OBSTACLE_IS_WANTED)) {
         return false;
     }
     k = filelist_loaded(i->rule->all->core->files, i->rule->group);
@@ -393,97 +395,88 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     return count - base >= MASSCHANGE_MANY;
 }
 
-/* The entry that reports `stall`. */
-static enum follow_stall entry_of(enum follow_stall stall)
-{
-    if (stall == STALL_FILED) {
-        return STALL_MOVED;
-    }
-    return stall < STALL_ENTRIES ? stall : STALL_OTHER;
-}
-
 static bool is_overdue(const struct follow_item *i)
 {
-    return i->wait->entry > 0 && follow_clock_is_overdue(&i->wait->clock);
+    return i->wait->entry != RULE_ENTRY_NONE &&
+           follow_clock_is_overdue(&i->wait->clock);
 }
 
-static enum weight weigh(const struct follow_item *i, enum follow_stall stall)
+static enum weight weigh(const struct follow_item *i, enum obstacle obstacle)
 {
-    const bool has_cause = stall < STALL_ENTRIES;
+    const bool has_cause =
+        obstacle != OBSTACLE_NONE && !obstacle_has(obstacle, OBSTACLE_IS_QUIET);
 
-    if (has_cause && follow_entry_get(stall)->is_problem) {
+    if (entry_type_of(obstacle)->is_problem) {
         return WEIGHT_PROBLEM;
     }
     if (is_overdue(i)) {
         return has_cause ? WEIGHT_OVERDUE : WEIGHT_OVERDUE_WITHOUT_CAUSE;
     }
-    return is_filed(i, stall) ? WEIGHT_FILED : WEIGHT_NOTE;
+    return is_filed(i, obstacle) ? WEIGHT_FILED : WEIGHT_NOTE;
 }
 
 /* Whether the item needs an entry of the rule's. */
-static bool is_reported(const struct follow_item *i, enum follow_stall stall,
+static bool is_reported(const struct follow_item *i, enum obstacle obstacle,
                         const struct rows *list)
 {
-    switch (stall) {
-    case STALL_NONE: /* the state of a dirty item is out of date */
+    if (obstacle == OBSTACLE_NONE) { /* a dirty item's state is out of date */
         return i->is_dirty && is_overdue(i);
-    case STALL_QUEUED:
-    case STALL_SILENT:
-        return is_overdue(i);
-    default:
-        break;
     }
-    if (is_overdue(i) ||
-        follow_entry_get(entry_of(stall))->kind == STATUS_STALLED) {
+    if (is_overdue(i)) {
         return true;
     }
-    return !is_told(list, i->rule->group, i->name);
+    if (obstacle_has(obstacle, OBSTACLE_IS_QUIET)) {
+        return false;
+    }
+    return entry_type_of(obstacle)->kind == STATUS_STALLED ||
+           !is_told(list, i->rule->group, i->name);
 }
 
-static void count_item(struct stalled_items entries[STALL_ENTRIES],
-                       const struct follow_item *i, enum follow_stall stall)
+static void count_item(struct stalled_items *entries,
+                       const struct follow_item *i, enum obstacle obstacle)
 {
-    const enum weight weight = weigh(i, stall);
-    const enum follow_stall home =
-        is_overdue(i) ? i->wait->entry - 1 : entry_of(stall);
+    const enum weight weight = weigh(i, obstacle);
+    const enum rule_entry home =
+        is_overdue(i) ? i->wait->entry : follow_obstacle_entry(obstacle);
     struct stalled_items *s = &entries[home];
 
-    s->dismissed += i->wait->is_dismissed && i->wait->entry == 1 + home;
+    s->dismissed += i->wait->is_dismissed && i->wait->entry == home;
     s->filed += weight == WEIGHT_FILED;
     s->bytes += i->cost;
     if (s->count++ == 0 || weight > s->weight) {
         s->first = i;
         s->weight = weight;
-        s->stall = entry_of(stall);
+        s->obstacle = obstacle;
     }
 }
 
 /* Add one rule's entries. Returns true if they may change without an event. */
 static bool add_rule(const struct follow_rule *r, struct rows *list)
 {
-    struct stalled_items stalls[STALL_ENTRIES] = {0};
+    struct stalled_items stalls[RULE_ENTRY_LAST + 1] = {0};
     const struct follow_item *i;
     size_t cursor = 0;
     unsigned filed;
     bool may_change = false;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const enum follow_stall stall =
-            follow_stall_find(i, index_wanted(r->all->core->index, i->hash));
+        const enum obstacle obstacle =
+            follow_obstacle_find(i, index_wanted(r->all->core->index, i->hash));
 
-        if (is_reported(i, stall, list)) {
-            count_item(stalls, i, stall);
+        if (is_reported(i, obstacle, list)) {
+            count_item(stalls, i, obstacle);
         }
-        may_change |= i->wait->entry > 0 || i->state == FOLLOW_COMING;
+        may_change |=
+            i->wait->entry != RULE_ENTRY_NONE || i->state == FOLLOW_COMING;
     }
-    filed = stalls[STALL_MOVED].filed + stalls[STALL_REMOVED].filed;
+    filed = stalls[RULE_ENTRY_MOVED].filed + stalls[RULE_ENTRY_REMOVED].filed;
     if (filed > 0 && !are_many_filed(r, filed)) {
-        stalls[STALL_MOVED].count -= stalls[STALL_MOVED].filed;
-        stalls[STALL_REMOVED].count -= stalls[STALL_REMOVED].filed;
+        stalls[RULE_ENTRY_MOVED].count -= stalls[RULE_ENTRY_MOVED].filed;
+        stalls[RULE_ENTRY_REMOVED].count -= stalls[RULE_ENTRY_REMOVED].filed;
     }
-    for (enum follow_stall stall = 0; stall < STALL_ENTRIES; stall++) {
-        if (stalls[stall].count > 0) {
-            add_stall(list, stall, &stalls[stall]);
+    for (enum rule_entry entry = 1; entry <= RULE_ENTRY_LAST; entry++) {
+        if (stalls[entry].count > 0) {
+            add_stall(list, entry, &stalls[entry]);
         }
     }
     if (r->name != NULL) {

@@ -12,7 +12,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -151,7 +151,7 @@ static void on_piece(void *follows, const struct transfer *t, uint32_t piece)
     all->has_unsaved_time = true;
     if (follow_clock_receive(&w->clock, loop_now_ms(all->core->loop),
                              piece_of(transfer_manifest(t), piece).id)) {
-        w->entry = 0; /* its cause has ended */
+        w->entry = RULE_ENTRY_NONE; /* its cause has ended */
         w->is_dismissed = false;
         w->has_restarted = true;
     }
@@ -181,7 +181,7 @@ static bool is_paused_by_limit(const struct follow_item *i,
     return pause != NULL && !speed_has_hours(&pause->speed);
 }
 
-static void set_entry(struct follow_wait *w, unsigned entry)
+static void set_entry(struct follow_wait *w, enum rule_entry entry)
 {
     w->is_dismissed &= entry == w->entry;
     w->entry = entry;
@@ -189,14 +189,13 @@ static void set_entry(struct follow_wait *w, unsigned entry)
 
 /* An overdue item stays in its entry, so that a new cause sends no second
  * alert. */
-static void choose_entry(struct follow_wait *w, enum follow_stall stall)
+static void choose_entry(struct follow_wait *w, enum obstacle obstacle)
 {
-    const bool has_entry = stall < STALL_ENTRIES;
+    const bool may_change = !obstacle_has(obstacle, OBSTACLE_IS_QUIET) &&
+                            !follow_clock_is_overdue(&w->clock);
 
-    if (w->entry == 0) {
-        set_entry(w, 1 + (has_entry ? stall : STALL_OTHER));
-    } else if (has_entry && !follow_clock_is_overdue(&w->clock)) {
-        set_entry(w, 1 + stall);
+    if (w->entry == RULE_ENTRY_NONE || may_change) {
+        set_entry(w, follow_obstacle_entry(obstacle));
     }
 }
 
@@ -220,25 +219,25 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
     struct follows *all = i->rule->all;
     struct follow_wait *w = i->wait;
     const struct index_row *row = index_wanted(all->core->index, i->hash);
-    const enum follow_stall stall = follow_stall_find(i, row);
-    const bool is_intended = follow_stall_is_intended(i, row, stall);
+    const enum obstacle obstacle = follow_obstacle_find(i, row);
+    const bool is_intended = follow_obstacle_is_intended(i, row, obstacle);
     enum follow_clock_mode mode = FOLLOW_CLOCK_RUNNING;
 
-    if (stall == STALL_NONE || stall == STALL_REMOVED) {
+    if (obstacle == OBSTACLE_NONE || obstacle == OBSTACLE_REMOVED) {
         follow_waits_end(&all->waits, w);
         return;
     }
     if (is_intended || w->is_dismissed || is_paused_by_limit(i, row)) {
         mode = FOLLOW_CLOCK_STOPPED;
-    } else if (stall == STALL_QUEUED) {
+    } else if (obstacle == OBSTACLE_TURN) {
         mode = FOLLOW_CLOCK_QUEUED;
     }
     follow_clock_advance(&w->clock, now_ms, mode,
                          transfer_queue_piece_ms(all->core));
     if (is_intended) {
-        set_entry(w, 0);
+        set_entry(w, RULE_ENTRY_NONE);
     } else {
-        choose_entry(w, stall);
+        choose_entry(w, obstacle);
     }
     if (row != NULL && row->transfer != NULL) {
         note_download(all, w, row->transfer, BITFIELD_NONE);
@@ -343,13 +342,13 @@ void follow_timing_advance(struct follows *all)
 
 /* ---- Dismissing --------------------------------------------------------- */
 
-static void dismiss_items(struct follow_rule *r, enum follow_stall stall)
+static void dismiss_items(struct follow_rule *r, enum rule_entry entry)
 {
     struct follow_item *i;
     size_t cursor = 0;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (i->wait->entry == 1 + stall) {
+        if (i->wait->entry == entry) {
             i->wait->is_dismissed = r->all->waits.is_outdated = true;
         }
     }
@@ -362,11 +361,11 @@ void follow_timing_dismiss(struct follows *all, const char *id)
     follow_timing_advance(all); /* the cause may be newer than the last tick */
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        for (enum follow_stall stall = 0; stall < STALL_ENTRIES; stall++) {
-            char *own = follow_entry_id(stall, r->group, r->by, r->name);
+        for (enum rule_entry entry = 1; entry <= RULE_ENTRY_LAST; entry++) {
+            char *own = obstacle_entry_id(entry, r->group, r->by, r->name);
 
             if (strcmp(own, id) == 0) {
-                dismiss_items(r, stall);
+                dismiss_items(r, entry);
             }
             free(own);
         }

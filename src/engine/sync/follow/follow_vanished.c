@@ -17,7 +17,7 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
@@ -192,7 +192,7 @@ void follow_vanished_recheck(struct follow_item *i)
         follow_rule_now_ms(i->rule) - w->checked_ms < RECHECK_MS) {
         return;
     }
-    copy = follow_stall_copy(i);
+    copy = follow_obstacle_copy(i);
     if (has_vanished(copy) && !is_paused_by_user(copy) &&
         !transfer_is_going(copy->transfer)) {
         start_check(i, copy);

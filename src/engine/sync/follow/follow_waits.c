@@ -11,7 +11,6 @@
 
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/sync/follow/follow_entry.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -106,7 +105,7 @@ void follow_waits_end(struct follow_waits *all, struct follow_wait *w)
 {
     follow_clock_reset(&w->clock);
     all->is_outdated |= w->is_stored;
-    w->entry = 0;
+    w->entry = RULE_ENTRY_NONE;
     w->absence = ABSENCE_UNKNOWN;
     w->download = 0;
     w->is_dismissed = w->is_stored = false;
@@ -166,12 +165,12 @@ static bool read_wait(struct follow_waits *all, struct unpack *u)
     const uint64_t absence = unpack_number(u);
     struct follow_wait *w;
 
-    if (key == NULL || entry > STALL_ENTRIES || absence > ABSENCE_OF_ACCESS ||
+    if (key == NULL || entry > RULE_ENTRY_LAST || absence > ABSENCE_OF_ACCESS ||
         map_get_text(all->by_key, key) != NULL) {
         return false;
     }
     w = add(all, key);
-    w->entry = (unsigned)entry;
+    w->entry = (enum rule_entry)entry;
     w->is_dismissed = is_dismissed;
     w->absence = (enum follow_absence)absence;
     follow_clock_unpack(&w->clock, u);

@@ -6,6 +6,7 @@
 #define P2P_ENGINE_FOLLOW_WAITS_H
 
 #include "engine/sync/follow/follow_clock.h"
+#include "engine/sync/obstacle/obstacle_entry.h"
 
 struct map;
 struct profiledb;
@@ -21,9 +22,9 @@ enum follow_absence {
 
 struct follow_wait {
     struct follow_clock clock;
-    /* 1 + the enum follow_stall of the entry in `status` that has the item, or
-     * 0 for none; and whether the user has dismissed that entry. */
-    unsigned entry;
+    /* The entry of `status` that has the item, and whether the user has
+     * dismissed it. */
+    enum rule_entry entry;
     bool is_dismissed;
     bool has_restarted; /* by a piece, since the clock was last advanced */
     enum follow_absence absence;

@@ -14,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/trash/trash.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -88,18 +89,6 @@ bool original_may_be_replaced(struct core *c, const struct index_row *row)
            !filelist_is_current(c->files, row->group);
 }
 
-static bool was_uploaded(struct core *c, const struct index_row *row)
-{
-    struct rows rows;
-    bool was;
-
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_row_fill(c, row, rows_add(&rows));
-    was = rows.transfers->total_up > 0;
-    rows_close(&rows);
-    return was;
-}
-
 /* The tracker counts only the copies of the newest version. Other members may
  * hold earlier ones, so the version history is consulted too. */
 bool original_has_no_copy(struct core *c, const struct index_row *row)
@@ -117,7 +106,7 @@ bool original_has_no_copy(struct core *c, const struct index_row *row)
            f->copies.online + f->copies.off + f->leechers <= row->is_offered &&
            (group_roster(g)->member_count == 1 ||
             versions_get(db, &l, row->hash, &(struct version){0}) != 0) &&
-           !was_uploaded(c, row) && trash_size(db, row->directory) == 0;
+           copy_traffic(row).up == 0 && trash_size(db, row->directory) == 0;
 }
 
 char *original_name_version(const char *hash, const char *computer)

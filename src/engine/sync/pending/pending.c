@@ -128,13 +128,6 @@ int pending_enqueue(struct core *c, const struct pending_request *w,
 
 /* ---- Events ------------------------------------------------------------- */
 
-enum transfer_cause pending_cause_of_row(struct core *c,
-                                         const struct index_row *row)
-{
-    return row->order != NULL ? pending_store_cause(row->order)
-                              : transfer_row_cause(c, row);
-}
-
 void pending_set_follower(struct core *c, const struct pending_follower *f,
                           void *arg)
 {
@@ -240,7 +233,7 @@ void pending_user_changed(struct core *c)
         TAILQ_FOREACH(o, &all->lists[list], link)
         {
             count += list != PENDING_RUNNING && o->is_stored &&
-                     o->cause != PENDING_LOGGED_OUT &&
+                     o->cause != OBSTACLE_LOGGED_OUT &&
                      !pending_attempt_has_group(o);
         }
     }
@@ -308,7 +301,7 @@ void pending_open(struct core *c)
 {
     struct pending_set *all = mem_calloc(1, sizeof *all);
 
-    all->hooks.fill = pending_store_fill;
+    all->hooks.describe = pending_store_describe;
     all->hooks.take_end = pending_run_take_end;
     all->hooks.get_only = get_only;
     all->hooks.note_copy = pending_control_note_copy;

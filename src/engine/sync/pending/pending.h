@@ -10,7 +10,6 @@
 #include <stdint.h>
 
 #include "engine/sync/pending/pending_request.h"
-#include "engine/sync/transfer/transfer_why.h"
 
 struct catalog_file;
 struct command;
@@ -49,10 +48,6 @@ void pending_start_known(struct core *c, const struct pending_request *w,
  * `e->code` must be 0 on entry. */
 int pending_enqueue(struct core *c, const struct pending_request *w,
                     const struct catalog_file *f, struct err *e);
-
-/* Returns what holds back `row`, which is a pending download or a copy. */
-enum transfer_cause pending_cause_of_row(struct core *c,
-                                         const struct index_row *row);
 
 /* Registers the callbacks of the follow rules; `f` is borrowed. */
 void pending_set_follower(struct core *c, const struct pending_follower *f,

@@ -72,22 +72,22 @@ bool pending_attempt_has_group(struct pending_item *o)
     return o->group != NULL ? g != NULL : map_count(c->groups) > 0;
 }
 
-enum pending_cause pending_attempt_disk_cause(const struct pending_item *o)
+enum obstacle pending_attempt_disk_cause(const struct pending_item *o)
 {
     const struct pending_target *t = o->target;
 
     if (t->mount.code != 0) {
-        return PENDING_NO_DISK;
+        return OBSTACLE_AWAY;
     }
     if (t->refusal.code != 0 &&
         loop_now_ms(o->all->core->loop) - t->refused_ms < REFUSAL_MS) {
-        return t->refusal.code == P2P_EDQUOT ? PENDING_NO_QUOTA
-                                             : PENDING_NO_ROOM;
+        return t->refusal.code == P2P_EDQUOT ? OBSTACLE_QUOTA
+                                             : OBSTACLE_DISK_FULL;
     }
     return o->only == NULL && t->too_large != 0 && o->size >= t->too_large &&
                    pending_older(o) == NULL
-               ? PENDING_NO_ROOM
-               : PENDING_NO_CAUSE;
+               ? OBSTACLE_DISK_FULL
+               : OBSTACLE_NONE;
 }
 
 void pending_attempt_refuse(struct pending_item *o)
@@ -100,7 +100,7 @@ void pending_attempt_refuse(struct pending_item *o)
         bool stays = !o->is_followed && (e.code != P2P_ENOENT || o->by == NULL);
 
         pending_store_tally(o, e.code, e.text);
-        if (stays && pending_store_hold(o, PENDING_FAILED, e.text)) {
+        if (stays && pending_store_hold(o, OBSTACLE_FAILED, e.text)) {
             return;
         }
     }
@@ -124,7 +124,7 @@ static char *kept_text(const struct pending_item *o, const char *why)
     return text;
 }
 
-void pending_attempt_defer(struct pending_item *o, enum pending_cause cause)
+void pending_attempt_defer(struct pending_item *o, enum obstacle cause)
 {
     struct err e = o->attempt->err;
     struct event *reply;
@@ -137,8 +137,8 @@ void pending_attempt_defer(struct pending_item *o, enum pending_cause cause)
         pending_attempt_release(o, e.code, e.text);
         pending_store_drop(o);
     } else if (o->request != 0) {
-        text = cause == PENDING_NO_TRACKER ? pending_store_awaits(o, e.text)
-                                           : kept_text(o, e.text);
+        text = cause == OBSTACLE_NO_TRACKER ? pending_store_awaits(o, e.text)
+                                            : kept_text(o, e.text);
         reply = event_new(EVENT_REPLY);
         reply->request = o->request;
         reply->code = e.code;
@@ -163,11 +163,11 @@ void pending_attempt_give_up(struct pending_item *o)
 
     timer_start(o->all->soon, 0);
     if (o->request == 0 && o->is_stored && !has_group) {
-        pending_attempt_defer(o, PENDING_LOGGED_OUT);
+        pending_attempt_defer(o, OBSTACLE_LOGGED_OUT);
     } else if (has_group && (pending_attempt_is_tracker_away(code) ||
                              (o->request == 0 && (code == P2P_ENOTLOGIN ||
                                                   code == P2P_ECANCELED)))) {
-        pending_attempt_defer(o, PENDING_NO_TRACKER);
+        pending_attempt_defer(o, OBSTACLE_NO_TRACKER);
     } else {
         pending_attempt_refuse(o);
     }
@@ -213,7 +213,7 @@ void pending_attempt_hand_over(struct pending_item *o)
     task_disown(o->all->core, o->request, o);
     pending_store_hide(o);
     pending_store_move(o, PENDING_RUNNING);
-    o->cause = PENDING_NO_CAUSE;
+    o->cause = OBSTACLE_NONE;
     o->attempt->has = PENDING_HAS_TRANSFER;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
 }

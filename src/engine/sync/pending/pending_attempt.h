@@ -19,8 +19,8 @@ struct pending_item *pending_attempt_resume(struct pending_attempt *a);
 bool pending_attempt_has_group(struct pending_item *o);
 
 /* Why the destination cannot take the download, by the last check: its disk is
- * unmounted, full or over quota. Otherwise PENDING_NO_CAUSE. */
-enum pending_cause pending_attempt_disk_cause(const struct pending_item *o);
+ * unmounted, full or over quota. Otherwise OBSTACLE_NONE. */
+enum obstacle pending_attempt_disk_cause(const struct pending_item *o);
 /* Whether the error `code` means that the tracker is unavailable. */
 bool pending_attempt_is_tracker_away(int code);
 
@@ -55,7 +55,7 @@ void pending_attempt_set_error(struct pending_item *o, int code,
 void pending_attempt_refuse(struct pending_item *o);
 /* Holds the download until `cause` is gone, and tells a waiting command that it
  * is kept. Drops the download if it cannot be stored. */
-void pending_attempt_defer(struct pending_item *o, enum pending_cause cause);
+void pending_attempt_defer(struct pending_item *o, enum obstacle cause);
 
 /* Defers the download if it only lacks the tracker or a login, and otherwise
  * refuses it. */

@@ -10,6 +10,7 @@
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_run.h"
 #include "engine/sync/pending/pending_window.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/loop.h"
@@ -98,7 +99,7 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy)
             continue;
         }
         if (o->request == 0 &&
-            (o->cause == PENDING_FAILED
+            (o->cause == OBSTACLE_FAILED
                  ? o->by != NULL || listing_is_by(&l, copy->publisher, o->name)
                  : is_fulfilled && row->is_paused)) {
             pending_store_drop(o);
@@ -186,7 +187,7 @@ unsigned pending_control_clear(struct core *c)
 
     while ((o = next) != NULL) {
         next = TAILQ_NEXT(o, link);
-        if (o->cause == PENDING_FAILED && pending_store_row(o) != NULL) {
+        if (o->cause == OBSTACLE_FAILED && pending_store_row(o) != NULL) {
             pending_store_drop(o);
             count++;
         }
@@ -259,30 +260,26 @@ static void queue_order(struct pending_item *o, const struct command *command)
 
 /* ---- Answers ------------------------------------------------------------ */
 
-static void fill_rows(const struct pending_item *o, struct rows *rows)
-{
-    rows_init(rows, ROWS_TRANSFERS);
-    transfer_row_fill(o->all->core, pending_store_row(o), rows_add(rows));
-}
-
 static void reply_row(struct pending_item *o, const struct command *command)
 {
     struct rows rows;
 
-    fill_rows(o, &rows);
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(o->all->core, pending_store_row(o), rows_add(&rows));
     core_reply_rows(o->all->core, command->request, &rows);
 }
 
 static void reply_why(struct pending_item *o, const struct command *command)
 {
-    struct rows rows, fields;
+    const struct copy_description d =
+        copy_describe(o->all->core, pending_store_row(o));
+    struct rows fields;
 
-    fill_rows(o, &rows);
     rows_init(&fields, ROWS_FIELDS);
-    core_add_field(&fields, "cause", _("Cause"), rows.transfers->cause);
-    core_add_field(&fields, "reason", _("Why"), rows.transfers->reason);
+    core_add_field(&fields, "cause", _("Cause"), d.cause);
+    core_add_field(&fields, "reason", _("Why"), d.reason);
     core_reply_rows(o->all->core, command->request, &fields);
-    rows_close(&rows);
+    free(d.reason);
 }
 
 static void reply_no_peers(struct pending_item *o,

@@ -26,6 +26,7 @@
 #include "engine/sync/pending/pending_older.h"
 #include "engine/sync/pending/pending_selection.h"
 #include "engine/sync/pending/pending_target.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -123,7 +124,7 @@ static void on_manifest(void *arg, int code, const char *text,
  * a full disk, and that transfer waits for space. */
 static bool is_target_ready(struct pending_item *o)
 {
-    enum pending_cause cause;
+    enum obstacle cause;
 
     if (!pending_target_is_fresh(o->target,
                                  o->attempt->begun_ms -
@@ -131,9 +132,9 @@ static bool is_target_ready(struct pending_item *o)
         return false;
     }
     cause = pending_attempt_disk_cause(o);
-    if (cause == PENDING_NO_DISK) {
+    if (cause == OBSTACLE_AWAY) {
         pending_attempt_set_error(o, P2P_EIO, o->target->mount.text);
-    } else if (cause != PENDING_NO_CAUSE && o->request == 0) {
+    } else if (cause != OBSTACLE_NONE && o->request == 0) {
         pending_attempt_set_error(o, P2P_ENOSPC, NULL);
     } else {
         return true;
@@ -150,7 +151,7 @@ static struct index_row *find_source(const struct pending_item *o)
     struct index_row *row = pending_attempt_held(o);
 
     return o->attempt->claim == ITEM_CLAIM_NONE && row != NULL &&
-                   !row->is_away && !transfer_row_is_unreadable(row)
+                   !row->is_away && !copy_is_unreadable(row)
                ? row
                : NULL;
 }
@@ -493,7 +494,7 @@ static void update(struct pending_item *o, const struct index_row *older,
     o->target = target;
     mem_set_string(&o->file_name, older->file_name);
     if (o->cause ==
-        PENDING_SLOW_TRACKER) { /* stored before its path was known */
+        OBSTACLE_SLOW_TRACKER) { /* stored before its path was known */
         (void)pending_store_keep(o, NULL);
     }
     if (elsewhere == NULL) {

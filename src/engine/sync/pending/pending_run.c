@@ -141,8 +141,8 @@ static void take_list(struct pending_item *o, const struct catalog *k,
                (o->is_unlisted || !route_is_open(o->all->core, o->group))) {
         /* A missing entry proves no withdrawal here: the members who offered
          * the item are offline, or the tracker has not been asked. */
-        pending_attempt_defer(o, o->is_unlisted ? PENDING_NO_HOLDER
-                                                : PENDING_NO_TRACKER);
+        pending_attempt_defer(o, o->is_unlisted ? OBSTACLE_NO_HOLDER
+                                                : OBSTACLE_NO_TRACKER);
         return;
     }
     pending_reconcile(o, NULL);
@@ -275,7 +275,7 @@ static void await_successor(struct pending_item *o)
 bool pending_run_replaced(struct pending_item *o)
 {
     if (o->is_pinned || o->is_followed || o->by == NULL ||
-        o->cause == PENDING_FAILED) {
+        o->cause == OBSTACLE_FAILED) {
         return false;
     }
     pending_store_move(o, PENDING_HELD); /* that ends its attempt */

@@ -156,10 +156,10 @@ void pending_store_make_ready(struct pending_item *o)
 
     pending_store_move(o, o->size > TRANSFER_QUEUE_SMALL ? PENDING_LARGE
                                                          : PENDING_SMALL);
-    if (o->cause != PENDING_NO_CAUSE && row != NULL) {
+    if (o->cause != OBSTACLE_NONE && row != NULL) {
         index_changed(o->all->core->index, row);
     }
-    o->cause = PENDING_NO_CAUSE;
+    o->cause = OBSTACLE_NONE;
     mem_set_string(&o->detail, NULL);
 }
 
@@ -388,7 +388,7 @@ static void store(const struct pending_item *o, const struct index_row *row)
                      (o->updates_original ? STORED_ORIGINAL : 0) |
                      (o->takes_hidden ? STORED_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
-                     (o->cause == PENDING_NO_DISK ? STORED_NO_DISK : 0);
+                     (o->cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
     size_t size;
     uint8_t *encoded = indexrow_encode(row, &size);
     struct buf value;
@@ -397,7 +397,7 @@ static void store(const struct pending_item *o, const struct index_row *row)
     pack_number(&value, flags);
     pack_text(&value, o->by == NULL ? o->name : NULL);
     pack_text(&value, o->only);
-    pack_text(&value, o->cause == PENDING_FAILED ? o->detail : NULL);
+    pack_text(&value, o->cause == OBSTACLE_FAILED ? o->detail : NULL);
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
     selection_pack(&value, o->filter);
@@ -468,7 +468,7 @@ void pending_store_inherit_place(struct pending_item *o)
 {
     const struct pending_item *twin = pending_store_twin(o);
 
-    if (twin != NULL && twin->cause != PENDING_FAILED && o->is_usual &&
+    if (twin != NULL && twin->cause != OBSTACLE_FAILED && o->is_usual &&
         !twin->is_followed) {
         pending_target_unref(o->target);
         o->target =
@@ -537,12 +537,11 @@ static void take_options(struct pending_item *o,
 {
     o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     if (o->is_interactive && o->only != NULL && twin->request == 0 &&
-        !twin->is_followed &&
-        (twin->cause == PENDING_NO_ROOM || twin->cause == PENDING_NO_QUOTA)) {
+        !twin->is_followed && obstacle_has(twin->cause, OBSTACLE_NEEDS_SPACE)) {
         task_set_text(
             o->all->core, o->request,
             _("This selection replaces that of the unfinished download"));
-    } else if (twin->cause != PENDING_FAILED) {
+    } else if (twin->cause != OBSTACLE_FAILED) {
         inherit(o, twin);
     }
 }
@@ -558,7 +557,7 @@ static void replace_twin(struct pending_item *o)
     if (o->is_usual || has_same_place(o, twin)) {
         take_options(o, twin);
     }
-    if (twin->cause != PENDING_FAILED && twin->request == 0 &&
+    if (twin->cause != OBSTACLE_FAILED && twin->request == 0 &&
         !twin->is_followed) {
         tell_replaced(o, twin);
     }
@@ -611,7 +610,7 @@ void pending_store_set_paused(struct pending_item *o, bool is_paused)
 
     row.is_paused = is_paused;
     if (is_paused) {
-        o->cause = PENDING_NO_CAUSE;
+        o->cause = OBSTACLE_NONE;
         pending_store_move(o, PENDING_ASIDE);
     } else {
         pending_store_make_ready(o);
@@ -619,7 +618,7 @@ void pending_store_set_paused(struct pending_item *o, bool is_paused)
     keep(o, &row);
 }
 
-bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
+bool pending_store_hold(struct pending_item *o, enum obstacle cause,
                         const char *detail)
 {
     const struct index_row *row = pending_store_row(o);
@@ -627,8 +626,8 @@ bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
     o->cause = cause;
     mem_set_string(&o->detail, detail);
     pending_store_move(o,
-                       cause == PENDING_FAILED ? PENDING_ASIDE : PENDING_HELD);
-    if (row == NULL || o->list == PENDING_ASIDE || cause == PENDING_NO_DISK) {
+                       cause == OBSTACLE_FAILED ? PENDING_ASIDE : PENDING_HELD);
+    if (row == NULL || o->list == PENDING_ASIDE || cause == OBSTACLE_AWAY) {
         return pending_store_keep(o, NULL);
     }
     index_changed(o->all->core->index, row); /* this cause is not stored */
@@ -696,9 +695,9 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     o->inherited_filter = selection_parse(s->inherited);
     o->anew_directory = mem_strdup(s->anew_directory);
     o->detail = mem_strdup(s->failure);
-    o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;
-    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == PENDING_NO_CAUSE) {
-        o->cause = PENDING_NO_DISK;
+    o->cause = o->detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == OBSTACLE_NONE) {
+        o->cause = OBSTACLE_AWAY;
         o->target->mount.code = P2P_ENOENT; /* until the check has run */
         (void)pending_target_is_fresh(o->target, 0);
     }
@@ -755,9 +754,9 @@ static int compare_ranks(const void *left, const void *right)
 /* Puts a restored download into its list. */
 static void enter_list(struct pending_item *o)
 {
-    if (pending_store_is_paused(o) || o->cause == PENDING_FAILED) {
+    if (pending_store_is_paused(o) || o->cause == OBSTACLE_FAILED) {
         pending_store_move(o, PENDING_ASIDE);
-    } else if (o->cause != PENDING_NO_CAUSE) {
+    } else if (o->cause != OBSTACLE_NONE) {
         pending_store_move(o, PENDING_HELD);
     } else {
         pending_store_make_ready(o);
@@ -807,36 +806,6 @@ void pending_store_tally(struct pending_item *o, int code, const char *why)
     timer_start(o->all->soon, 0);
 }
 
-static const struct {
-    enum transfer_state state;
-    enum transfer_cause cause;
-    const char *reason;
-} shown[] = {
-    [PENDING_NO_CAUSE] = {TRANSFER_QUEUED, CAUSE_QUEUE,
-                          N_("starts after those before it")},
-    [PENDING_SLOW_TRACKER] = {TRANSFER_WAITING, CAUSE_NO_TRACKER,
-                              N_("the tracker has not answered yet; it begins "
-                                 "when it does")},
-    [PENDING_NO_TRACKER] = {TRANSFER_WAITING, CAUSE_NO_TRACKER, NULL},
-    [PENDING_NO_HOLDER] =
-        {TRANSFER_WAITING, CAUSE_NO_HOLDER,
-         N_("nobody online has it; it begins when a seeder comes online")},
-    [PENDING_BEHIND_STALLED] = {TRANSFER_WAITING, CAUSE_QUEUE,
-                                N_("earlier downloads from the same member are "
-                                   "not moving; it starts after them")},
-    [PENDING_NO_DISK] = {TRANSFER_WAITING, CAUSE_AWAY,
-                         N_("its disk is not mounted; it begins when the disk "
-                            "is back")},
-    [PENDING_NO_ROOM] = {TRANSFER_WAITING, CAUSE_DISK_FULL,
-                         N_("disk full; make room, it begins automatically")},
-    [PENDING_NO_QUOTA] = {TRANSFER_WAITING, CAUSE_QUOTA,
-                          N_("your quota on the disk is used up; make room, it "
-                             "begins automatically")},
-    [PENDING_LOGGED_OUT] = {TRANSFER_STOPPED, CAUSE_STATE,
-                            N_("nobody who may download it is logged in")},
-    [PENDING_FAILED] = {TRANSFER_FAILED, CAUSE_STATE, NULL},
-};
-
 char *pending_store_awaits(const struct pending_item *o, const char *why)
 {
     const struct session *s = o->all->core->session;
@@ -859,24 +828,16 @@ char *pending_store_awaits(const struct pending_item *o, const char *why)
     return text;
 }
 
-enum transfer_cause pending_store_cause(const struct pending_item *o)
-{
-    return pending_store_is_paused(o) ? CAUSE_PAUSED : shown[o->cause].cause;
-}
-
 /* The caller frees the result. */
-static char *explain(const struct pending_item *o)
+static char *explain(const struct pending_item *o, enum obstacle obstacle)
 {
     struct core *c = o->all->core;
 
-    if (pending_store_is_paused(o)) {
-        return mem_strdup(_("you paused it; it begins when you resume"));
-    }
-    if (o->cause == PENDING_FAILED) {
+    if (obstacle == OBSTACLE_FAILED) {
         return mem_strdup(o->detail);
     }
-    if (o->cause != PENDING_NO_TRACKER) {
-        return mem_strdup(_(shown[o->cause].reason));
+    if (obstacle != OBSTACLE_NO_TRACKER) {
+        return mem_strdup(_(obstacle_type(obstacle)->unbegun_sentence));
     }
     if (route_is_connecting(c, o->group)) {
         return mem_strdup(_("connecting to the tracker"));
@@ -884,16 +845,17 @@ static char *explain(const struct pending_item *o)
     return pending_store_awaits(o, route_absence(c, o->group));
 }
 
-enum transfer_state pending_store_fill(const struct pending_item *o,
-                                       struct row_transfer *row)
+int pending_store_describe(const struct pending_item *o, char **reason)
 {
-    const enum transfer_state state =
-        pending_store_is_paused(o) ? TRANSFER_PAUSED : shown[o->cause].state;
+    enum obstacle obstacle = o->cause;
 
-    if (row != NULL) {
-        row->cause =
-            mem_strdup(transfer_why_word(pending_store_cause(o), state));
-        row->reason = explain(o);
+    if (pending_store_is_paused(o)) {
+        obstacle = OBSTACLE_PAUSED;
+    } else if (obstacle == OBSTACLE_NONE) {
+        obstacle = OBSTACLE_QUEUE;
     }
-    return state;
+    if (reason != NULL) {
+        *reason = explain(o, obstacle);
+    }
+    return obstacle;
 }

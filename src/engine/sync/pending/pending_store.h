@@ -17,6 +17,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/place.h"
 #include "engine/peers/policy/itemwindow.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/pending_request.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -33,25 +34,11 @@ enum pending_list {
     PENDING_LARGE,
     PENDING_STARTING, /* an attempt is in progress (pending_run.c) */
     PENDING_RUNNING,  /* has a transfer, and waits for its result */
-    PENDING_HELD,     /* blocked until its pending_cause is gone */
+    PENDING_HELD,     /* blocked until its obstacle is gone */
     PENDING_ASIDE,    /* paused or failed; waits for the user */
     PENDING_LISTS
 };
 enum { PENDING_WINDOWS = PENDING_LARGE + 1 };
-
-/* Why a download has not started. */
-enum pending_cause {
-    PENDING_NO_CAUSE,
-    PENDING_SLOW_TRACKER, /* still starting; the tracker is slow to answer */
-    PENDING_NO_TRACKER,
-    PENDING_NO_HOLDER,
-    PENDING_BEHIND_STALLED,
-    PENDING_NO_DISK,
-    PENDING_NO_ROOM,
-    PENDING_NO_QUOTA,
-    PENDING_LOGGED_OUT,
-    PENDING_FAILED,
-};
 
 /* The last check of whether a copy's path exists. All zero if there was
  * none. */
@@ -127,8 +114,8 @@ struct pending_item {
     uint32_t rank;
     uint32_t turn; /* 1 + the queue position for its transfer, or 0 */
     enum keep_choice keep;
-    enum pending_cause cause;
-    char *detail;     /* the message of PENDING_FAILED, or NULL */
+    enum obstacle cause;
+    char *detail;     /* the message of OBSTACLE_FAILED, or NULL */
     uint64_t request; /* the command that waits for it, or 0 */
     /* A copy of pending_request's, until the file list has been read. */
     struct command *command;
@@ -224,9 +211,9 @@ void pending_store_inherit_place(struct pending_item *o);
 bool pending_store_keep(struct pending_item *o, struct err *e);
 
 /* Records why `o` cannot start, moves it to PENDING_HELD (PENDING_ASIDE for
- * PENDING_FAILED), and makes sure that it is stored. Returns false if
+ * OBSTACLE_FAILED), and makes sure that it is stored. Returns false if
  * pending_store_keep() does. */
-bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
+bool pending_store_hold(struct pending_item *o, enum obstacle cause,
                         const char *detail);
 
 bool pending_store_is_paused(const struct pending_item *o);
@@ -261,10 +248,7 @@ void pending_store_load(struct pending_set *all);
 /* Returns the message for a download that waits for the tracker: `why`,
  * followed by what will happen next. The caller frees it. */
 char *pending_store_awaits(const struct pending_item *o, const char *why);
-enum transfer_cause pending_store_cause(const struct pending_item *o);
-/* Returns the state to display for `o`. Unless `row` is NULL, also sets its
- * `cause` and `reason`. */
-enum transfer_state pending_store_fill(const struct pending_item *o,
-                                       struct row_transfer *row);
+/* The hook core->pending->describe. */
+int pending_store_describe(const struct pending_item *o, char **reason);
 
 #endif /* P2P_ENGINE_PENDING_STORE_H */

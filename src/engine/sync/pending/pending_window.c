@@ -127,8 +127,7 @@ static bool has_source(const struct pending_item *o, const char *hex)
                      filelist_has_neighbours(c->files, o->group);
 }
 
-static enum pending_cause holder_cause(const struct pending_item *o,
-                                       const char *hex)
+static enum obstacle holder_cause(const struct pending_item *o, const char *hex)
 {
     const size_t *stalled =
         o->by != NULL ? map_get_text(o->all->stalled, o->by) : NULL;
@@ -136,35 +135,35 @@ static enum pending_cause holder_cause(const struct pending_item *o,
     const struct catalog_file *f;
 
     if (stalled == NULL || *stalled < PENDING_STALLED_FEW) {
-        return PENDING_NO_CAUSE;
+        return OBSTACLE_NONE;
     }
     k = filelist_loaded(o->all->core->files, o->group);
     f = k != NULL ? catalog_get(k, hex) : NULL;
     if (f != NULL && f->seeders + f->leechers == 0) {
-        return PENDING_NO_HOLDER;
+        return OBSTACLE_NO_HOLDER;
     }
-    return *stalled < PENDING_STALLED_MAX ? PENDING_NO_CAUSE
-                                          : PENDING_BEHIND_STALLED;
+    return *stalled < PENDING_STALLED_MAX ? OBSTACLE_NONE
+                                          : OBSTACLE_BEHIND_STALLED;
 }
 
-/* Why `o` cannot start, judging only by cached state; or PENDING_NO_CAUSE. */
-static enum pending_cause cause_of(struct pending_item *o)
+/* Why `o` cannot start, judging only by cached state; or OBSTACLE_NONE. */
+static enum obstacle cause_of(struct pending_item *o)
 {
     char hex[2 * INDEX_HASH + 1];
-    enum pending_cause cause;
+    enum obstacle cause;
 
     if (o->request != 0 || pending_store_row(o) == NULL) {
-        return PENDING_NO_CAUSE;
+        return OBSTACLE_NONE;
     }
     if (!pending_attempt_has_group(o)) {
-        return PENDING_LOGGED_OUT;
+        return OBSTACLE_LOGGED_OUT;
     }
     hex_encode(o->hash, INDEX_HASH, hex);
     if (!has_source(o, hex)) {
-        return PENDING_NO_TRACKER;
+        return OBSTACLE_NO_TRACKER;
     }
     cause = pending_attempt_disk_cause(o);
-    return cause != PENDING_NO_CAUSE ? cause : holder_cause(o, hex);
+    return cause != OBSTACLE_NONE ? cause : holder_cause(o, hex);
 }
 
 /* Refreshes the state that holds `o` back: checks its disk again, or requests
@@ -173,15 +172,15 @@ static void refresh(const struct pending_item *o, struct map *asked)
 {
     struct core *c = o->all->core;
 
-    if (o->cause == PENDING_NO_DISK) {
+    if (o->cause == OBSTACLE_AWAY) {
         (void)pending_target_is_fresh(o->target,
                                       loop_now_ms(c->loop) - RETRY_MS / 2);
     } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
         return;
-    } else if (o->cause == PENDING_NO_HOLDER) {
+    } else if (o->cause == OBSTACLE_NO_HOLDER) {
         map_put_text(asked, o->group, c);
         filelist_ask(c->files, o->group, o->name, NULL, NULL);
-    } else if (o->cause == PENDING_NO_TRACKER) {
+    } else if (o->cause == OBSTACLE_NO_TRACKER) {
         map_put_text(asked, o->group, c);
         (void)filelist_seek(c->files, o->group, P2P_ENOTRACKER);
     }
@@ -199,10 +198,10 @@ void pending_window_on_retry(void *orders)
     asked = map_new();
     look_at_running(all, loop_now_ms(all->core->loop));
     while ((o = next) != NULL) {
-        enum pending_cause cause = cause_of(o);
+        enum obstacle cause = cause_of(o);
 
         next = TAILQ_NEXT(o, link);
-        if (cause == PENDING_NO_CAUSE) {
+        if (cause == OBSTACLE_NONE) {
             pending_store_make_ready(o);
             continue;
         }
@@ -265,9 +264,9 @@ static void count_active(struct pending_set *all, size_t out[PENDING_WINDOWS])
 /* Starts a ready download. Returns false if it is held instead. */
 static bool admit(struct pending_item *o)
 {
-    enum pending_cause cause = cause_of(o);
+    enum obstacle cause = cause_of(o);
 
-    if (cause != PENDING_NO_CAUSE) {
+    if (cause != OBSTACLE_NONE) {
         (void)pending_store_hold(o, cause, NULL);
         return false;
     }
@@ -433,10 +432,10 @@ static bool keep_slow(struct pending_set *all, int64_t now)
 
     TAILQ_FOREACH(o, &all->lists[PENDING_STARTING], link)
     {
-        if (o->cause == PENDING_NO_CAUSE && o->attempt->asks_tracker &&
+        if (o->cause == OBSTACLE_NONE && o->attempt->asks_tracker &&
             now - o->attempt->begun_ms >= PATIENCE_MS &&
             pending_attempt_has_group(o)) {
-            o->cause = PENDING_SLOW_TRACKER;
+            o->cause = OBSTACLE_SLOW_TRACKER;
             (void)pending_store_keep(o, NULL);
             return true;
         }

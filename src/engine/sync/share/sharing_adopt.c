@@ -22,6 +22,7 @@
 #include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/share/upkeep.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_receipt.h"
@@ -610,7 +611,7 @@ void sharing_adopt(struct sharecmd *s)
         }
     } else if (transfer_is_going(row->transfer)) {
         wait_for(s, row);
-    } else if (transfer_row_is_unreadable(row)) {
+    } else if (copy_is_unreadable(row)) {
         transfer_pool_forget(s->core, row, 0);
         add_item(s);
     } else if (row->state == INDEX_INCOMPLETE ||

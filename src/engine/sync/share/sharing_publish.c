@@ -23,6 +23,7 @@
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_adopt.h"
 #include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -478,7 +479,7 @@ static bool has_twin(const struct sharecmd *s)
     return row != NULL && row != index_listed(s->core->index, &s->listing) &&
            (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
                       : row->order == NULL && !row->is_withdrawn &&
-                            !transfer_row_is_unreadable(row));
+                            !copy_is_unreadable(row));
 }
 
 static void tell_published(const struct sharecmd *s);

@@ -15,6 +15,7 @@
 #include "engine/local/store/serials.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/share/publication.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -141,8 +142,7 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
 static bool is_held(const struct index_row *row)
 {
     return row != NULL && row->order == NULL && !row->is_away &&
-           !transfer_row_is_unreadable(row) &&
-           !transfer_is_going(row->transfer);
+           !copy_is_unreadable(row) && !transfer_is_going(row->transfer);
 }
 
 /* Followers take only what its author has signed. He vouches for what he shared

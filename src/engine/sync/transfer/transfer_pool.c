@@ -19,6 +19,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -342,20 +343,17 @@ struct transfer *transfer_find(struct core *c, const char *group,
 int transfer_find_row(struct core *c, struct index_row *row, const char *name,
                       struct transfer **out, struct err *e)
 {
-    struct row_transfer *shown;
-    struct rows rows;
+    char *why;
     int rv;
 
     *out = transfer_of(c, row);
     if (*out != NULL) {
         return 0;
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    shown = rows_add(&rows);
-    transfer_row_fill(c, row, shown);
+    why = copy_describe(c, row).reason;
     rv = err_set(e, P2P_EIO, "%s: %s", name,
-                 shown->reason != NULL ? shown->reason : err_text(P2P_EIO));
-    rows_close(&rows);
+                 why != NULL ? why : err_text(P2P_EIO));
+    free(why);
     return rv;
 }
 

@@ -14,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/peers/policy/budget.h"
+#include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -290,92 +291,8 @@ bool transfer_row_is_whole(const struct index_row *row)
            (row->transfer == NULL || transfer_is_complete(row->transfer));
 }
 
-bool transfer_row_is_unreadable(const struct index_row *row)
-{
-    return row->state == INDEX_DAMAGED && row->transfer == NULL;
-}
-
-/* The transfer to describe, or NULL to use the row. While an idle item is being
- * opened, its row knows more than its transfer. */
-static const struct transfer *transfer_to_show(const struct index_row *row)
-{
-    return row->transfer != NULL && !row->transfer->is_waking ? row->transfer
-                                                              : NULL;
-}
-
-static bool is_of_other_group(struct core *c, const struct index_row *row)
-{
-    const struct group *g = group_find(c, row->group);
-
-    return g != NULL && strcmp(row->group_id, group_roster(g)->group) != 0;
-}
-
-static enum transfer_state
-idle_state(struct core *c, const struct index_row *row, const char **reason)
-{
-    const struct transfer_group *g;
-
-    *reason = NULL;
-    if (row->order != NULL) {
-        return c->pending->fill(row->order, NULL);
-    }
-    if (row->is_offered) {
-        return TRANSFER_SHARING;
-    }
-    if (row->is_away) {
-        return TRANSFER_FAILED;
-    }
-    if (transfer_row_is_unreadable(row)) {
-        *reason = _("its record is damaged; share or download it again at the "
-                    "same path, or 'forget' it");
-        return TRANSFER_FAILED;
-    }
-    if (row->is_paused) {
-        return row->state == INDEX_COMPLETE ? TRANSFER_STOPPED
-                                            : TRANSFER_PAUSED;
-    }
-    if (row->state == INDEX_COMPLETE && is_of_other_group(c, row)) {
-        *reason = _("it belongs to an earlier group of this name; 'forget' it");
-        return TRANSFER_WAITING;
-    }
-    g = map_get_text(c->pool->groups, row->group);
-    if (row->state != INDEX_COMPLETE || g == NULL || g->reason == NULL) {
-        return TRANSFER_QUEUED;
-    }
-    *reason = g->reason;
-    return g->is_left ? TRANSFER_STOPPED : TRANSFER_WAITING;
-}
-
-enum transfer_state transfer_row_state(struct core *c,
-                                       const struct index_row *row)
-{
-    const struct transfer *t = transfer_to_show(row);
-    const char *reason;
-
-    return t != NULL ? transfer_state(t) : idle_state(c, row, &reason);
-}
-
-enum transfer_cause transfer_row_cause(struct core *c,
-                                       const struct index_row *row)
-{
-    const struct transfer *t = transfer_to_show(row);
-    enum transfer_state state;
-    const char *reason;
-
-    if (t != NULL) {
-        return transfer_why_cause(t);
-    }
-    if (row->is_away) {
-        return CAUSE_AWAY;
-    }
-    state = idle_state(c, row, &reason);
-    return transfer_why_idle_cause(c, row->group, state, reason);
-}
-
 static void fill_counts(const struct index_row *row, struct row_transfer *out)
 {
-    out->size = row->chosen_size;
-    out->have = row->have;
     out->files = row->files;
     out->files_here = row->files_here;
     out->piece_count = row->piece_count;
@@ -396,15 +313,12 @@ static void fill_counts(const struct index_row *row, struct row_transfer *out)
 static void fill_idle(struct core *c, const struct index_row *row,
                       struct row_transfer *out)
 {
-    const char *reason;
-
     out->group = mem_strdup(row->group);
     out->name = mem_strdup(row->name);
     out->item_name = mem_strdup(row->name);
     out->hash = mem_alloc(2 * INDEX_HASH + 1);
     hex_encode(row->hash, INDEX_HASH, out->hash);
     out->path = mem_printf("%s/%s", row->directory, row->file_name);
-    out->state = idle_state(c, row, &reason);
     out->givers = mem_strdup(row->givers);
     out->left_out_summary = mem_strdup(row->left_out_summary);
     out->is_partial = row->is_partial;
@@ -421,17 +335,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
         budget_priority(limits_budget(c->limits), row->group, row->name);
     fill_counts(row, out);
     if (row->is_away) {
-        char *why = place_missing_text(row->directory, row->file_name);
-
-        transfer_why_away(why, out);
-        out->have = out->files_here = out->pieces_have = 0;
-        free(why);
-    } else {
-        if (row->order != NULL) {
-            (void)c->pending->fill(row->order, out);
-        } else {
-            transfer_why_idle(c, row, reason, out);
-        }
+        out->files_here = out->pieces_have = 0;
     }
 }
 
@@ -451,13 +355,8 @@ static void fill_further(struct core *c, const struct catalog *k,
     const struct index_row *active = index_active(c->index, row->hash);
 
     if (row->is_away) {
-        out->state =
-            row->state == INDEX_INCOMPLETE ? TRANSFER_PAUSED : TRANSFER_STOPPED;
-        out->have = row->have;
         out->files_here = row->files_here;
         out->pieces_have = row->pieces_have;
-        mem_set_string(&out->cause, "away");
-        mem_set_string(&out->reason, _("not there now"));
     } else if (out->state == TRANSFER_SHARING && is_older(k, row) &&
                out->reason == NULL) {
         out->state = TRANSFER_STOPPED;
@@ -473,13 +372,14 @@ void transfer_row_fill_listed(struct core *c, const struct catalog *k,
                               const struct index_row *row,
                               struct row_transfer *out)
 {
-    const struct transfer *t = transfer_to_show(row);
+    const struct transfer *t = copy_shown_transfer(row);
 
     if (t != NULL) {
-        transfer_fill_row(t, out);
+        transfer_fill_numbers(t, out);
     } else {
         fill_idle(c, row, out);
     }
+    transfer_fill_description(copy_describe(c, row), out);
     if (row->role == INDEX_FURTHER && row->order == NULL) {
         fill_further(c, k, row, out);
     }
@@ -551,7 +451,7 @@ char *transfer_row_places(struct core *c, const struct catalog *k,
 void transfer_row_fill_file(struct core *c, const struct index_row *row,
                             struct row_file *out)
 {
-    const struct transfer *t = transfer_to_show(row);
+    const struct transfer *t = copy_shown_transfer(row);
 
     out->files_new = row->files_new;
     out->files_changed = row->files_changed;
@@ -561,7 +461,7 @@ void transfer_row_fill_file(struct core *c, const struct index_row *row,
         transfer_fill_file(t, out);
         return;
     }
-    out->state = transfer_row_state(c, row);
+    out->state = copy_state(c, row);
     out->have = row->is_away ? 0 : row->have;
     out->files_here = out->is_directory && !row->is_away ? row->files_here : 0;
 }

@@ -7,7 +7,6 @@
 
 #include <stdbool.h>
 
-#include "engine/sync/transfer/transfer_why.h"
 #include "msgq/rows.h"
 
 struct catalog;
@@ -51,17 +50,6 @@ bool transfer_row_is_announced(const struct index_row *row);
 /* Whether all of the item's files are present and complete, as far as is known.
  * Such a row counts as a full copy if it is also offered. */
 bool transfer_row_is_whole(const struct index_row *row);
-
-/* Whether the item's record could not be read. The user can then forget the
- * item, or add it again. */
-bool transfer_row_is_unreadable(const struct index_row *row);
-enum transfer_state transfer_row_state(struct core *c,
-                                       const struct index_row *row);
-
-/* What holds the copy back. `row` must not be a pending download; see
- * pending_cause_of_row(). */
-enum transfer_cause transfer_row_cause(struct core *c,
-                                       const struct index_row *row);
 
 /* Like transfer_fill_row(), but also for an idle item, and with the name from
  * transfer_row_label(). */

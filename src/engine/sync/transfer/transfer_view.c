@@ -446,60 +446,94 @@ static void fill_limits(const struct transfer *t, struct row_transfer *row)
     row->place = transfer_is_in(t, STAGE_LOADING) ? t->turn.place : 0;
 }
 
-/* The names come first, since a narrow screen cuts a sentence at its end. */
-static void fill_names(const struct transfer *t,
-                       const struct swarm_stats *loaded,
-                       struct row_transfer *row)
+static bool shows_changes(const struct transfer *t)
 {
-    char *names, *reason = row->reason;
-
-    if (t->is_damaged && t->unreadable == NULL && !transfer_is_checking(t)) {
-        row->changed = transfer_missing_lines(t);
-        row->has_decayed = transfer_bitrot_has_any(t);
-    }
-    if (transfer_is_in(t, STAGE_LOADING) && transfer_why_is_alone(loaded) &&
-        row->files_here > 0) {
-        row->missing = transfer_missing_lines(t);
-    }
-    if (row->missing != NULL) {
-        names = transfer_missing_text(t, MISSING_IN_SENTENCE);
-        row->reason = mem_printf(_("missing: %s; %s"), names, reason);
-        free(names);
-        free(reason);
-    }
+    return t->is_damaged && t->unreadable == NULL && !transfer_is_checking(t);
 }
 
-void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
+/* The names of the files that nobody online has, a line each; or NULL. */
+static char *list_missing(const struct transfer *t,
+                          const struct swarm_stats *loaded)
+{
+    const bool has_some =
+        t->record->manifest->is_directory && transfer_sum(t).files_here > 0;
+
+    if (!transfer_is_in(t, STAGE_LOADING) || !transfer_why_is_alone(loaded)) {
+        return NULL;
+    }
+    return has_some ? transfer_missing_lines(t) : NULL;
+}
+
+/* What is told to be here survives a kill -9. */
+static uint32_t count_unrecorded(const struct transfer *t,
+                                 const struct swarm_stats *loaded)
+{
+    return t->swarm != NULL && loaded->unrecorded <= transfer_pieces_have(t)
+               ? loaded->unrecorded
+               : 0;
+}
+
+struct copy_description transfer_describe(const struct transfer *t)
+{
+    const struct swarm_stats loaded = transfer_swarm_stats(t);
+    const uint64_t unrecorded = (uint64_t)count_unrecorded(t, &loaded) *
+                                t->record->manifest->piece_length;
+    struct copy_description d = {.state = shown_state(t),
+                                 .obstacle = transfer_why_obstacle(t),
+                                 .size = transfer_sum(t).bytes,
+                                 .have = bytes_done(t)};
+    char *missing = list_missing(t, &loaded);
+
+    d.have -= t->verify == NULL && unrecorded <= d.have ? unrecorded : 0;
+    d.cause = obstacle_word(d.obstacle, transfer_stage_shown(t));
+    transfer_why(t, &loaded, &d);
+    /* The names come first, since a narrow screen cuts a sentence at its end.
+     */
+    if (missing != NULL) {
+        char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+        char *reason = d.reason;
+
+        d.reason = mem_printf(_("missing: %s; %s"), names, reason);
+        free(reason);
+        free(names);
+    }
+    free(missing);
+    return d;
+}
+
+bool transfer_has_decayed(const struct transfer *t)
+{
+    return shows_changes(t) && transfer_bitrot_has_any(t);
+}
+
+void transfer_fill_description(struct copy_description d,
+                               struct row_transfer *row)
+{
+    row->state = d.state;
+    row->cause = mem_strdup(d.cause);
+    row->reason = d.reason;
+    row->size = d.size;
+    row->have = d.have;
+}
+
+void transfer_fill_numbers(const struct transfer *t, struct row_transfer *row)
 {
     const struct manifest *m = t->record->manifest;
-    struct swarm_stats loaded = t->loaded; /* of the last tick */
+    const struct swarm_stats loaded = transfer_swarm_stats(t);
 
-    if (t->swarm != NULL) {
-        swarm_get_stats(t->swarm, &loaded);
-    }
     row->group = mem_strdup(t->record->group);
     row->name = mem_strdup(t->record->name);
     row->item_name = mem_strdup(t->record->name);
     row->hash = mem_strdup(t->hex);
     row->path = mem_printf("%s/%s", t->record->directory, t->record->file_name);
-    row->state = shown_state(t);
-    row->size = transfer_sum(t).bytes;
     row->files = m->is_directory ? (uint32_t)m->file_count : 0;
     row->files_here = m->is_directory ? transfer_sum(t).files_here : 0;
     row->is_partial = transfer_is_partial(t);
     row->has_words = transfer_has_words(t);
     row->is_sequential = t->record->is_sequential;
-    row->have = bytes_done(t);
     row->piece_count = m->piece_count;
     row->piece_length = m->piece_length;
-    row->pieces_have = transfer_pieces_have(t);
-    if (t->swarm != NULL && loaded.unrecorded <= row->pieces_have) {
-        /* What is told to be here survives a kill -9. */
-        uint64_t bytes = (uint64_t)loaded.unrecorded * m->piece_length;
-
-        row->pieces_have -= loaded.unrecorded;
-        row->have -= t->verify == NULL && bytes <= row->have ? bytes : 0;
-    }
+    row->pieces_have = transfer_pieces_have(t) - count_unrecorded(t, &loaded);
     row->rate_down = loaded.rate_down;
     row->rate_up = loaded.rate_up + t->served.rate_up;
     row->total_down = loaded.total_down + t->row->taken;
@@ -519,8 +553,15 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->is_original = t->record->is_original;
     row->is_adopted = t->record->is_adopted && t->record->complete;
     fill_limits(t, row);
-    transfer_why(t, &loaded, row);
-    fill_names(t, &loaded, row);
+    row->changed = shows_changes(t) ? transfer_missing_lines(t) : NULL;
+    row->has_decayed = transfer_has_decayed(t);
+    row->missing = list_missing(t, &loaded);
+}
+
+void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
+{
+    transfer_fill_numbers(t, row);
+    transfer_fill_description(transfer_describe(t), row);
 }
 
 void transfer_add_names(const struct transfer *t,

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/sync/obstacle/obstacle.h"
 #include "msgq/rows.h"
 
 struct bitfield;
@@ -96,7 +97,14 @@ char *transfer_parked_text(int code, const char *why);
 /* For who stops waiting for it: what is there, where, and how to go on; free().
  */
 char *transfer_stopped_text(const struct transfer *t);
+struct copy_description transfer_describe(const struct transfer *t);
+bool transfer_has_decayed(const struct transfer *t); /* it has bit rot */
+
+/* The first is the other two together. The last takes `d.reason`. */
 void transfer_fill_row(const struct transfer *t, struct row_transfer *row);
+void transfer_fill_numbers(const struct transfer *t, struct row_transfer *row);
+void transfer_fill_description(struct copy_description d,
+                               struct row_transfer *row);
 /* The missing or changed files of such a row, as a field. */
 void transfer_add_names(const struct transfer *t,
                         const struct row_transfer *row, struct rows *fields);

@@ -32,6 +32,7 @@
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_strays.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_why.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -624,7 +625,7 @@ static void reply_why(struct transfer *t, uint64_t request)
     row = rows_add(&rows);
     transfer_fill_row(t, row);
     if (row->cause == NULL && refusal != NULL) {
-        row->cause = mem_strdup("too_many_items");
+        row->cause = mem_strdup(obstacle_type(OBSTACLE_TOO_MANY_ITEMS)->word);
         row->reason = mem_strdup(refusal);
     } else if (row->cause == NULL) {
         row->cause = mem_strdup("none");
@@ -674,6 +675,7 @@ static int64_t last_seen(json_t *result, const char *user)
 static char *describe_part(const struct transfer *t)
 {
     const struct item_record *r = t->record;
+    const enum obstacle obstacle = transfer_why_obstacle(t);
     const struct row_transfer *row;
     struct rows rows;
     char *text = NULL;
@@ -683,8 +685,7 @@ static char *describe_part(const struct transfer *t)
     row = rows.transfers;
     if (row->missing != NULL && r->publisher[0] != '\0' &&
         !text_equal(r->publisher, profile_user(t->core->profile)) &&
-        (text_equal(row->cause, "no_holder") ||
-         text_equal(row->cause, "no_tracker"))) {
+        (obstacle == OBSTACLE_NO_HOLDER || obstacle == OBSTACLE_NO_TRACKER)) {
         char *name = spelling_shown(r->name);
         char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
 
@@ -720,16 +721,8 @@ static void tell(struct transfer *t, const char *why, int64_t seen)
 /* Why it stands still; free(), or NULL when it does not. */
 static char *why_still(const struct transfer *t)
 {
-    struct rows rows;
-    char *why;
-
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_fill_row(t, rows_add(&rows));
-    why = rows.transfers[0].state == TRANSFER_WAITING
-              ? mem_strdup(rows.transfers[0].reason)
-              : NULL;
-    rows_close(&rows);
-    return why;
+    return transfer_state(t) == TRANSFER_WAITING ? transfer_describe(t).reason
+                                                 : NULL;
 }
 
 static void on_members(void *arg, int code, const char *text, json_t *result)
@@ -752,20 +745,17 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
 /* Tells that it waits for the tracker on a member's computer, with a "brief"
  * text for a person at a shell. Returns false if it waits for something else.
  */
-static bool tell_host_away(struct transfer *t)
+static bool tell_host_away(struct transfer *t, const char *why)
 {
     struct core *c = t->core;
     const struct item_record *r = t->record;
     const struct route route = route_of(c, r->group);
     const char *owner = route_owner(c, route.pin);
-    struct rows rows;
-    bool is_away;
+    const bool is_away =
+        owner != NULL && !text_equal(owner, profile_user(c->profile)) &&
+        transfer_why_obstacle(t) == OBSTACLE_NO_TRACKER &&
+        !route_is_open(c, r->group) && !route_is_connecting(c, r->group);
 
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_fill_row(t, rows_add(&rows));
-    is_away = owner != NULL && !text_equal(owner, profile_user(c->profile)) &&
-              text_equal(rows.transfers->cause, "no_tracker") &&
-              !route_is_open(c, r->group) && !route_is_connecting(c, r->group);
     if (is_away) {
         char *name = spelling_shown(r->name);
         char *brief = text_equal(owner, r->publisher) ? describe_part(t) : NULL;
@@ -775,12 +765,10 @@ static bool tell_host_away(struct transfer *t)
                                  "somebody who has it."),
                                owner, name);
         }
-        transfer_post_warning(
-            t, mem_printf(_("%s waits: %s"), name, rows.transfers->reason),
-            brief);
+        transfer_post_warning(t, mem_printf(_("%s waits: %s"), name, why),
+                              brief);
         free(name);
     }
-    rows_close(&rows);
     return is_away;
 }
 
@@ -790,7 +778,7 @@ static void explain(struct transfer *t, const char *why)
     struct asking *a;
 
     t->is_explained = true;
-    if (tell_host_away(t)) {
+    if (tell_host_away(t, why)) {
         return;
     }
     if (t->record->publisher[0] == '\0' || swarm_awaits_resume(&t->loaded) ||

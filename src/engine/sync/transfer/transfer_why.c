@@ -24,42 +24,8 @@
 #include "util/mem.h"
 #include "util/units.h"
 
-const char *transfer_why_word(enum transfer_cause cause,
-                              enum transfer_state state)
-{
-    static const char *const words[CAUSE_STATE] = {
-        [CAUSE_NO_HOLDER] = "no_holder",
-        [CAUSE_NO_TRACKER] = "no_tracker",
-        [CAUSE_UNREACHABLE] = "unreachable",
-        [CAUSE_BANNED_SOURCE] = "banned_source",
-        [CAUSE_TOO_MANY_ITEMS] = "too_many_items",
-        [CAUSE_RELAYED] = "relayed",
-        [CAUSE_CHOKED] = "choked",
-        [CAUSE_SILENT] = "silent",
-        [CAUSE_OWN_LIMIT] = "own_limit",
-        [CAUSE_CLOCK] = "clock",
-        [CAUSE_THEIR_LIMIT] = "their_limit",
-        [CAUSE_OWN_PAUSE] = "own_pause",
-        [CAUSE_THEIR_PAUSE] = "their_pause",
-        [CAUSE_OWN_YIELD] = "own_yield",
-        [CAUSE_THEIR_YIELD] = "their_yield",
-        [CAUSE_PACKET_LOSS] = "packet_loss",
-        [CAUSE_PRIORITY] = "priority",
-        [CAUSE_QUEUE] = "queue",
-        [CAUSE_DISK_FULL] = "disk_full",
-        [CAUSE_QUOTA] = "quota",
-        [CAUSE_DISK_SLOW] = "disk_slow",
-        [CAUSE_AWAY] = "away",
-        [CAUSE_DAMAGED] = "damaged",
-        [CAUSE_DAMAGED_HISTORY] = "damaged_history",
-        [CAUSE_PAUSED] = "paused",
-    };
-
-    return cause == CAUSE_STATE ? transfer_state_word(state) : words[cause];
-}
-
-__attribute__((format(printf, 2, 3))) static void say(struct row_transfer *row,
-                                                      const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void
+say(struct copy_description *row, const char *format, ...)
 {
     char text[2 * ERR_TEXT_MAX];
     va_list args;
@@ -70,7 +36,8 @@ __attribute__((format(printf, 2, 3))) static void say(struct row_transfer *row,
     row->reason = mem_strdup(text);
 }
 
-static const char *missing(const struct row_transfer *row, char out[UNITS_TEXT])
+static const char *missing(const struct copy_description *row,
+                           char out[UNITS_TEXT])
 {
     return units_size(row->size - row->have, out);
 }
@@ -115,74 +82,79 @@ void transfer_why_unreached(const struct transfer *t, struct rows *out)
 
 /* ---- The cause ---------------------------------------------------------- */
 
-static enum transfer_cause cause_of_alone(const struct transfer *t,
-                                          const struct swarm_stats *s)
+static enum obstacle cause_of_alone(const struct transfer *t,
+                                    const struct swarm_stats *s)
 {
     char text[ERR_TEXT_MAX];
     size_t cursor = 0;
 
     if (announce_refusal(t->core->announce, t->row) != NULL) {
-        return CAUSE_TOO_MANY_ITEMS;
+        return OBSTACLE_TOO_MANY_ITEMS;
     }
     if (s->reason == SWARM_REASON_BANNED) {
-        return CAUSE_BANNED_SOURCE;
+        return OBSTACLE_BANNED_SOURCE;
     }
     if (next_obstacle(t, &cursor, text) != NULL) {
-        return CAUSE_UNREACHABLE;
+        return OBSTACLE_UNREACHABLE;
     }
     /* Perhaps it is our own line: nothing is known of the others then. */
     if (route_is_connecting(t->core, t->record->group) ||
         !route_is_open(t->core, t->record->group) ||
         announce_is_unanswered(t->core->announce, t->hash)) {
-        return CAUSE_NO_TRACKER;
+        return OBSTACLE_NO_TRACKER;
     }
-    return s->reason == SWARM_REASON_NO_HOLDER ? CAUSE_NO_HOLDER
-                                               : CAUSE_UNREACHABLE;
+    return s->reason == SWARM_REASON_NO_HOLDER ? OBSTACLE_NO_HOLDER
+                                               : OBSTACLE_UNREACHABLE;
 }
 
-static enum transfer_cause cause_of_slowness(const struct swarm_stats *s)
+static enum obstacle cause_of_slowness(const struct swarm_stats *s)
 {
     switch (s->reason) {
     case SWARM_REASON_OWN_LIMIT:
-        return speed_has_hours(&s->cause.limit) ? CAUSE_CLOCK : CAUSE_OWN_LIMIT;
+        return speed_has_hours(&s->cause.limit) ? OBSTACLE_CLOCK
+                                                : OBSTACLE_OWN_LIMIT;
     case SWARM_REASON_THEIR_LIMIT:
-        return CAUSE_THEIR_LIMIT;
+        return OBSTACLE_THEIR_LIMIT;
     case SWARM_REASON_THEIR_PAUSE:
-        return CAUSE_THEIR_PAUSE;
+        return OBSTACLE_THEIR_PAUSE;
     case SWARM_REASON_OWN_LOSS:
     case SWARM_REASON_THEIR_LOSS:
-        return CAUSE_PACKET_LOSS;
+        return OBSTACLE_PACKET_LOSS;
     case SWARM_REASON_OWN_YIELD:
-        return CAUSE_OWN_YIELD;
+        return OBSTACLE_OWN_YIELD;
     case SWARM_REASON_THEIR_YIELD:
-        return CAUSE_THEIR_YIELD;
+        return OBSTACLE_THEIR_YIELD;
     case SWARM_REASON_RELAYED:
-        return CAUSE_RELAYED;
+        return OBSTACLE_RELAYED;
     case SWARM_REASON_SILENT:
-        return CAUSE_SILENT;
+        return OBSTACLE_SILENT;
     case SWARM_REASON_CHOKED:
-        return CAUSE_CHOKED;
+        return OBSTACLE_CHOKED;
     case SWARM_REASON_DISK_SLOW:
-        return CAUSE_DISK_SLOW;
+        return OBSTACLE_DISK_SLOW;
     case SWARM_REASON_PRIORITY:
-        return CAUSE_PRIORITY;
+        return OBSTACLE_PRIORITY;
     default:
-        return CAUSE_NONE;
+        return OBSTACLE_NONE;
     }
 }
 
 /* Of a stage that came with a sentence. */
-static enum transfer_cause cause_of_stage(const struct transfer *t,
-                                          const struct swarm_stats *s)
+static enum obstacle cause_of_stage(const struct transfer *t,
+                                    const struct swarm_stats *s)
 {
+    if (!transfer_is_in(t, STAGE_WAITING) && t->is_damaged) {
+        return OBSTACLE_DAMAGED;
+    }
     if (!transfer_is_in(t, STAGE_WAITING)) {
-        return t->is_damaged ? CAUSE_DAMAGED : CAUSE_STATE;
+        return transfer_stage_shown(t) == TRANSFER_FAILED ? OBSTACLE_FAILED
+                                                          : OBSTACLE_STATE;
     }
     if (s->reason == SWARM_REASON_DISK_FULL) {
-        return CAUSE_DISK_FULL;
+        return OBSTACLE_DISK_FULL;
     }
-    return route_is_open(t->core, t->record->group) ? CAUSE_STATE
-                                                    : CAUSE_NO_TRACKER;
+    return route_is_open(t->core, t->record->group) ? OBSTACLE_GROUP_NOT_READY
+                                                    : OBSTACLE_NO_TRACKER;
 }
 
 static enum speed_direction direction_of(const struct transfer *t)
@@ -209,82 +181,73 @@ static const struct swarm_stats *slow_side(const struct transfer *t,
                : loaded;
 }
 
-static enum transfer_cause cause_of_running(const struct transfer *t,
-                                            const struct swarm_stats *loaded)
+static enum obstacle cause_of_running(const struct transfer *t,
+                                      const struct swarm_stats *loaded)
 {
     if (budget_find_pause(limits_budget(t->core->limits), direction_of(t),
                           t->record->group, t->record->name,
                           paused_user(t, loaded)) != NULL) {
-        return CAUSE_OWN_PAUSE;
+        return OBSTACLE_OWN_PAUSE;
     }
     if (transfer_is_in(t, STAGE_LOADING) && transfer_why_is_alone(loaded)) {
         return cause_of_alone(t, loaded);
     }
     if (transfer_is_in(t, STAGE_LOADING) && t->turn.is_queued) {
-        return CAUSE_QUEUE;
+        return OBSTACLE_QUEUE;
     }
     return cause_of_slowness(slow_side(t, loaded));
 }
 
-static enum transfer_cause cause_of(const struct transfer *t,
-                                    const struct swarm_stats *loaded)
+static enum obstacle cause_of(const struct transfer *t,
+                              const struct swarm_stats *loaded)
 {
     if (transfer_is_in(t, STAGE_LOST) && t->row->is_away) {
-        return CAUSE_AWAY;
+        return OBSTACLE_AWAY;
     }
     if (groupdamage_text(t->core, t->record->group) != NULL &&
         transfer_stage_shown(t) != TRANSFER_STOPPED) {
-        return CAUSE_DAMAGED_HISTORY;
+        return OBSTACLE_DAMAGED_HISTORY;
     }
     if (loaded->reason == SWARM_REASON_QUOTA) {
-        return CAUSE_QUOTA;
+        return OBSTACLE_QUOTA;
     }
     if (t->reason != NULL) {
         return cause_of_stage(t, loaded);
     }
     if (t->is_damaged &&
         (transfer_is_in(t, STAGE_PAUSED) || transfer_is_in(t, STAGE_QUEUED))) {
-        return CAUSE_DAMAGED;
+        return OBSTACLE_DAMAGED;
     }
     if (transfer_stage_shown(t) == TRANSFER_PAUSED) {
-        return CAUSE_PAUSED;
+        return OBSTACLE_PAUSED;
     }
     if (transfer_is_in(t, STAGE_SHARING) || transfer_is_in(t, STAGE_LOADING)) {
         return cause_of_running(t, loaded);
     }
-    return CAUSE_NONE;
+    return OBSTACLE_NONE;
 }
 
-enum transfer_cause transfer_why_cause(const struct transfer *t)
+struct swarm_stats transfer_swarm_stats(const struct transfer *t)
 {
     struct swarm_stats loaded = t->loaded; /* of the last tick */
 
     if (t->swarm != NULL) {
         swarm_get_stats(t->swarm, &loaded);
     }
-    return cause_of(t, &loaded);
+    return loaded;
 }
 
-enum transfer_cause transfer_why_idle_cause(struct core *c, const char *group,
-                                            enum transfer_state state,
-                                            const char *reason)
+enum obstacle transfer_why_obstacle(const struct transfer *t)
 {
-    if (groupdamage_text(c, group) != NULL && state != TRANSFER_STOPPED &&
-        state != TRANSFER_FAILED) {
-        return CAUSE_DAMAGED_HISTORY;
-    }
-    if (state == TRANSFER_PAUSED) {
-        return CAUSE_PAUSED;
-    }
-    if (state == TRANSFER_WAITING && !route_is_open(c, group)) {
-        return CAUSE_NO_TRACKER;
-    }
-    return reason != NULL ? CAUSE_STATE : CAUSE_NONE;
+    const struct swarm_stats loaded = transfer_swarm_stats(t);
+
+    return cause_of(t, &loaded);
 }
 
 /* ---- The sentence ------------------------------------------------------- */
 
-static void say_no_tracker(const struct transfer *t, struct row_transfer *row)
+static void say_no_tracker(const struct transfer *t,
+                           struct copy_description *row)
 {
     char size[UNITS_TEXT];
 
@@ -302,7 +265,7 @@ static void say_no_tracker(const struct transfer *t, struct row_transfer *row)
 
 static void say_unreachable(const struct transfer *t,
                             const struct swarm_stats *s,
-                            struct row_transfer *row)
+                            struct copy_description *row)
 {
     char text[ERR_TEXT_MAX];
     size_t cursor = 0;
@@ -321,19 +284,19 @@ static void say_unreachable(const struct transfer *t,
     }
 }
 
-static void say_alone(const struct transfer *t, enum transfer_cause cause,
-                      const struct swarm_stats *s, struct row_transfer *row)
+static void say_alone(const struct transfer *t, enum obstacle cause,
+                      const struct swarm_stats *s, struct copy_description *row)
 {
     char size[UNITS_TEXT];
 
-    if (cause == CAUSE_BANNED_SOURCE) {
+    if (cause == OBSTACLE_BANNED_SOURCE) {
         say(row,
             _("member %s sent bad data and is banned; the missing %s arrive "
               "when somebody else has them"),
             s->cause.user, missing(row, size));
-    } else if (cause == CAUSE_NO_TRACKER) {
+    } else if (cause == OBSTACLE_NO_TRACKER) {
         say_no_tracker(t, row);
-    } else if (cause == CAUSE_NO_HOLDER) {
+    } else if (cause == OBSTACLE_NO_HOLDER) {
         say(row,
             _("nobody online has what is missing (%s); it continues when a "
               "seeder comes online"),
@@ -349,11 +312,12 @@ static void say_alone(const struct transfer *t, enum transfer_cause cause,
     }
 }
 
-static void say_own_limit(const struct swarm_cause *c, struct row_transfer *row)
+static void say_own_limit(const struct transfer *t, const struct swarm_cause *c,
+                          struct copy_description *row)
 {
     const char *what = c->user[0] != '\0' ? c->user
                        : c->is_of_item    ? _("this file")
-                       : c->is_of_group   ? row->group
+                       : c->is_of_group   ? t->record->group
                                           : _("all");
     char rate[UNITS_TEXT];
 
@@ -370,7 +334,7 @@ static void say_own_limit(const struct swarm_cause *c, struct row_transfer *row)
     }
 }
 
-static void say_queued(const struct transfer *t, struct row_transfer *row)
+static void say_queued(const struct transfer *t, struct copy_description *row)
 {
     char span[UNITS_TEXT];
 
@@ -385,7 +349,7 @@ static void say_queued(const struct transfer *t, struct row_transfer *row)
 }
 
 static void say_relayed(const struct core *core, const struct swarm_cause *c,
-                        struct row_transfer *row)
+                        struct copy_description *row)
 {
     const char *cure =
         core->is_double_nat
@@ -403,13 +367,13 @@ static void say_relayed(const struct core *core, const struct swarm_cause *c,
     }
 }
 
-static void say_slow(const struct core *core, const struct swarm_stats *s,
-                     struct row_transfer *row)
+static void say_slow(const struct transfer *t, const struct swarm_stats *s,
+                     struct copy_description *row)
 {
     char rate[UNITS_TEXT], size[UNITS_TEXT];
 
     if (s->reason == SWARM_REASON_OWN_LIMIT) {
-        say_own_limit(&s->cause, row);
+        say_own_limit(t, &s->cause, row);
     } else if (s->reason == SWARM_REASON_THEIR_LIMIT) {
         say(row,
             _("at the limit that %s has set, %s; other seeders are asked too"),
@@ -429,17 +393,13 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
             _("packets from %s get lost on the way, which slows TCP; other "
               "seeders are asked too"),
             s->cause.user);
-    } else if (s->reason == SWARM_REASON_OWN_YIELD) {
-        say(row, "%s",
-            _("your uplink is full, so uploads are throttled to keep latency "
-              "low; the setting net.yield turns that off"));
     } else if (s->reason == SWARM_REASON_THEIR_YIELD) {
         say(row,
             _("the uplink of %s is full, so its uploads are throttled to keep "
               "latency low; other seeders are asked too"),
             s->cause.user);
     } else if (s->reason == SWARM_REASON_RELAYED) {
-        say_relayed(core, &s->cause, row);
+        say_relayed(t->core, &s->cause, row);
     } else if (s->reason == SWARM_REASON_SILENT) {
         say(row,
             _("member %s stopped sending, and will be reconnected for the "
@@ -459,21 +419,23 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
         say(row,
             _("a download with a priority above %u comes from the same "
               "member; this one gets faster after it"),
-            row->priority);
+            budget_priority(limits_budget(t->core->limits), t->record->group,
+                            t->record->name));
     }
 }
 
-static void say_paused(const struct index_row *copy, struct row_transfer *row)
+void transfer_why_paused(const struct index_row *copy,
+                         struct copy_description *row)
 {
     char size[UNITS_TEXT];
 
-    if (row->is_main && copy->wish != INDEX_THIS_VERSION) {
+    if (copy->role == INDEX_MAIN && copy->wish != INDEX_THIS_VERSION) {
         say(row, "%s",
             _("this version is no longer shared; 'get' brings the newest"));
         return;
     }
     say(row,
-        row->is_main
+        copy->role == INDEX_MAIN
             ? _("you paused it; the missing %s wait until you resume")
             : _("the missing %s wait until you download it to this path again"),
         missing(row, size));
@@ -500,37 +462,12 @@ char *transfer_why_mismatch(const struct transfer *t)
                         "away to download it again"));
 }
 
-static void say_away(const char *why, struct row_transfer *row)
+void transfer_why_away(const char *why, struct copy_description *row)
 {
     say(row, _("unavailable: %s; it continues when that is back"), why);
 }
 
-void transfer_why_away(const char *why, struct row_transfer *row)
-{
-    row->cause = mem_strdup(transfer_why_word(CAUSE_AWAY, row->state));
-    say_away(why, row);
-}
-
-void transfer_why_idle(struct core *c, const struct index_row *copy,
-                       const char *reason, struct row_transfer *row)
-{
-    const enum transfer_cause cause =
-        transfer_why_idle_cause(c, row->group, row->state, reason);
-
-    if (cause == CAUSE_NONE) {
-        return;
-    }
-    row->cause = mem_strdup(transfer_why_word(cause, row->state));
-    if (cause == CAUSE_DAMAGED_HISTORY) {
-        say(row, "%s", groupdamage_text(c, row->group));
-    } else if (cause == CAUSE_PAUSED) {
-        say_paused(copy, row);
-    } else {
-        say(row, "%s", reason);
-    }
-}
-
-static void say_damaged(const struct transfer *t, struct row_transfer *row)
+static void say_damaged(const struct transfer *t, struct copy_description *row)
 {
     if (t->unreadable != NULL) {
         say(row, "%s", t->unreadable);
@@ -544,55 +481,58 @@ static void say_damaged(const struct transfer *t, struct row_transfer *row)
 }
 
 /* For a stage that came without a sentence. */
-static void say_cause(const struct transfer *t, enum transfer_cause cause,
+static void say_cause(const struct transfer *t, enum obstacle cause,
                       const struct swarm_stats *loaded,
-                      struct row_transfer *row)
+                      struct copy_description *row)
 {
     switch (cause) {
-    case CAUSE_DAMAGED:
+    case OBSTACLE_DAMAGED:
         say_damaged(t, row);
         break;
-    case CAUSE_PAUSED:
-        say_paused(t->row, row);
+    case OBSTACLE_PAUSED:
+        transfer_why_paused(t->row, row);
         break;
-    case CAUSE_OWN_PAUSE:
+    case OBSTACLE_OWN_PAUSE:
         row->reason =
             pause_text_find(t->core->limits, direction_of(t), t->record->group,
                             t->record->name, paused_user(t, loaded));
         break;
-    case CAUSE_TOO_MANY_ITEMS:
+    case OBSTACLE_TOO_MANY_ITEMS:
         say(row, "%s", announce_refusal(t->core->announce, t->row));
         break;
-    case CAUSE_NO_HOLDER:
-    case CAUSE_NO_TRACKER:
-    case CAUSE_UNREACHABLE:
-    case CAUSE_BANNED_SOURCE:
+    case OBSTACLE_NO_HOLDER:
+    case OBSTACLE_NO_TRACKER:
+    case OBSTACLE_UNREACHABLE:
+    case OBSTACLE_BANNED_SOURCE:
         say_alone(t, cause, loaded, row);
         break;
-    case CAUSE_QUEUE:
+    case OBSTACLE_QUEUE:
         say_queued(t, row);
         break;
     default:
-        say_slow(t->core, slow_side(t, loaded), row);
+        if (obstacle_type(cause)->sentence != NULL) {
+            row->reason = obstacle_sentence(cause);
+        } else {
+            say_slow(t, slow_side(t, loaded), row);
+        }
         break;
     }
 }
 
 void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
-                  struct row_transfer *row)
+                  struct copy_description *row)
 {
-    const enum transfer_cause cause = cause_of(t, loaded);
+    const enum obstacle cause = row->obstacle;
     char size[UNITS_TEXT];
 
-    if (cause == CAUSE_NONE) {
+    if (cause == OBSTACLE_NONE) {
         return;
     }
-    row->cause = mem_strdup(transfer_why_word(cause, transfer_stage_shown(t)));
-    if (cause == CAUSE_AWAY) {
-        say_away(t->reason, row);
-    } else if (cause == CAUSE_DAMAGED_HISTORY) {
+    if (cause == OBSTACLE_AWAY) {
+        transfer_why_away(t->reason, row);
+    } else if (cause == OBSTACLE_DAMAGED_HISTORY) {
         say(row, "%s", groupdamage_text(t->core, t->record->group));
-    } else if (cause == CAUSE_QUOTA) {
+    } else if (cause == OBSTACLE_QUOTA) {
         say(row,
             _("your quota on the disk is used up; make room for %s, it "
               "continues automatically"),

@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/copy_describe.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/groupdamage.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_why.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* What is known of a copy that has no transfer. */
+struct idle_state {
+    enum transfer_state state;
+    enum obstacle obstacle;
+    const char *message; /* borrowed; NULL if the obstacle has its own text */
+};
+
+bool copy_is_unreadable(const struct index_row *row)
+{
+    return row->state == INDEX_DAMAGED && row->transfer == NULL;
+}
+
+const struct transfer *copy_shown_transfer(const struct index_row *row)
+{
+    return row->transfer != NULL && !row->transfer->is_waking ? row->transfer
+                                                              : NULL;
+}
+
+static bool is_of_other_group(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+
+    return g != NULL && strcmp(row->group_id, group_roster(g)->group) != 0;
+}
+
+/* For a copy that the user wants offered, but that is not. */
+static struct idle_state judge_group(struct core *c,
+                                     const struct index_row *row)
+{
+    const struct transfer_group *g = map_get_text(c->pool->groups, row->group);
+    const enum obstacle waits = route_is_open(c, row->group)
+                                    ? OBSTACLE_GROUP_NOT_READY
+                                    : OBSTACLE_NO_TRACKER;
+
+    if (is_of_other_group(c, row)) {
+        return (struct idle_state){
+            TRANSFER_WAITING, waits,
+            _("it belongs to an earlier group of this name; 'forget' it")};
+    }
+    if (g == NULL || g->reason == NULL) {
+        return (struct idle_state){.state = TRANSFER_QUEUED};
+    }
+    if (g->is_left) {
+        return (struct idle_state){TRANSFER_STOPPED, OBSTACLE_STATE, g->reason};
+    }
+    return (struct idle_state){TRANSFER_WAITING, waits, g->reason};
+}
+
+static struct idle_state judge_row(struct core *c, const struct index_row *row)
+{
+    if (row->is_offered) {
+        return (struct idle_state){.state = TRANSFER_SHARING};
+    }
+    if (row->is_away) {
+        return (struct idle_state){.state = TRANSFER_FAILED};
+    }
+    if (copy_is_unreadable(row)) {
+        return (struct idle_state){
+            TRANSFER_FAILED, OBSTACLE_FAILED,
+            _("its record is damaged; share or download it again at the "
+              "same path, or 'forget' it")};
+    }
+    if (row->is_paused && row->state == INDEX_COMPLETE) {
+        return (struct idle_state){.state = TRANSFER_STOPPED};
+    }
+    if (row->is_paused) {
+        return (struct idle_state){TRANSFER_PAUSED, OBSTACLE_PAUSED, NULL};
+    }
+    if (row->state != INDEX_COMPLETE) {
+        return (struct idle_state){.state = TRANSFER_QUEUED};
+    }
+    return judge_group(c, row);
+}
+
+static struct idle_state judge_idle(struct core *c, const struct index_row *row)
+{
+    struct idle_state idle = judge_row(c, row);
+    const char *damage = groupdamage_text(c, row->group);
+
+    if (row->is_away) {
+        idle.obstacle = OBSTACLE_AWAY;
+    } else if (damage != NULL && idle.state != TRANSFER_STOPPED &&
+               idle.state != TRANSFER_FAILED) {
+        idle.obstacle = OBSTACLE_DAMAGED_HISTORY;
+        idle.message = damage;
+    }
+    return idle;
+}
+
+enum transfer_state copy_state(struct core *c, const struct index_row *row)
+{
+    const struct transfer *t = copy_shown_transfer(row);
+
+    if (row->order != NULL) {
+        return obstacle_type(copy_obstacle(c, row))->unbegun_state;
+    }
+    return t != NULL ? transfer_state(t) : judge_row(c, row).state;
+}
+
+enum obstacle copy_obstacle(struct core *c, const struct index_row *row)
+{
+    const struct transfer *t = copy_shown_transfer(row);
+
+    if (row->order != NULL) {
+        return c->pending->describe(row->order, NULL);
+    }
+    return t != NULL ? transfer_why_obstacle(t) : judge_idle(c, row).obstacle;
+}
+
+static void describe_idle(struct core *c, const struct index_row *row,
+                          struct copy_description *d)
+{
+    const struct idle_state idle = judge_idle(c, row);
+
+    d->state = idle.state;
+    d->obstacle = idle.obstacle;
+    if (idle.obstacle == OBSTACLE_AWAY) {
+        char *why = place_missing_text(row->directory, row->file_name);
+
+        d->have = 0;
+        transfer_why_away(why, d);
+        free(why);
+    } else if (idle.obstacle == OBSTACLE_PAUSED) {
+        transfer_why_paused(row, d);
+    } else {
+        d->reason = mem_strdup(idle.message);
+    }
+}
+
+/* A secondary copy is typically a backup, which is absent most of the time.
+ * That is not shown as an error. */
+static void describe_absent_backup(const struct index_row *row,
+                                   struct copy_description *d)
+{
+    d->state =
+        row->state == INDEX_INCOMPLETE ? TRANSFER_PAUSED : TRANSFER_STOPPED;
+    d->obstacle = OBSTACLE_AWAY;
+    d->have = row->have;
+    mem_set_string(&d->reason, _("not there now"));
+}
+
+struct copy_description copy_describe(struct core *c,
+                                      const struct index_row *row)
+{
+    const struct transfer *t = copy_shown_transfer(row);
+    struct copy_description d = {.size = row->chosen_size, .have = row->have};
+
+    if (row->order != NULL) {
+        d.obstacle = c->pending->describe(row->order, &d.reason);
+        d.state = obstacle_type(d.obstacle)->unbegun_state;
+    } else if (t != NULL) {
+        d = transfer_describe(t);
+    } else {
+        describe_idle(c, row, &d);
+    }
+    if (row->role == INDEX_FURTHER && row->is_away) {
+        describe_absent_backup(row, &d);
+    }
+    if (d.cause == NULL || d.obstacle == OBSTACLE_AWAY) {
+        d.cause = obstacle_word(d.obstacle, d.state);
+    }
+    return d;
+}
+
+struct copy_traffic copy_traffic(const struct index_row *row)
+{
+    const struct transfer *t = copy_shown_transfer(row);
+    struct swarm_stats loaded;
+
+    if (t == NULL) {
+        return (struct copy_traffic){.down = row->taken, .up = row->given};
+    }
+    loaded = transfer_swarm_stats(t);
+    return (struct copy_traffic){.down = loaded.total_down + row->taken,
+                                 .up = loaded.total_up + t->served.total_up +
+                                       t->given_before};
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* copy_describe: the state of a row of the index, and what holds it back. The
+ * row may be idle, open, or a download that has not begun. No function here
+ * opens a copy. */
+#ifndef P2P_ENGINE_COPY_DESCRIBE_H
+#define P2P_ENGINE_COPY_DESCRIBE_H
+
+#include "engine/sync/obstacle/obstacle.h"
+
+struct core;
+struct index_row;
+struct transfer;
+
+/* These two build no text, so they are cheap enough for decisions. */
+enum transfer_state copy_state(struct core *c, const struct index_row *row);
+enum obstacle copy_obstacle(struct core *c, const struct index_row *row);
+
+struct copy_description copy_describe(struct core *c,
+                                      const struct index_row *row);
+
+/* The bytes of this version that have been received, and sent. */
+struct copy_traffic {
+    uint64_t down, up;
+};
+struct copy_traffic copy_traffic(const struct index_row *row);
+
+/* Whether the item's record could not be read. The user can then forget the
+ * item, or add it again. */
+bool copy_is_unreadable(const struct index_row *row);
+
+/* The transfer to describe, or NULL to use the row. While an idle item is being
+ * opened, its row knows more than its transfer. */
+const struct transfer *copy_shown_transfer(const struct index_row *row);
+
+#endif /* P2P_ENGINE_COPY_DESCRIBE_H */
