@@ -208,3 +208,17 @@ $ follows => ok "the moon is full"
 expect status entry "the moon is full"
 release obstacle
 seeder on
+
+# `status` said only that the download was not moving.
+story rule-names-the-obstacle-of-a-job-that-it-waits-for
+publish add a
+$ follow family album --into home --once
+publish add b
+seeder off
+$ get album &get
+rest
+$ follow family album --into other
+rest
+expect status entry "nobody online has"
+seeder on
+await get

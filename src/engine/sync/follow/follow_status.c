@@ -119,11 +119,12 @@ static char *explain_download(const struct stalled_items *s)
     const struct follow_item *i = s->first;
     struct core *c = i->rule->all->core;
     const struct index_row *row = index_wanted(c->index, i->hash);
+    const bool waits_for_download =
+        i->state == FOLLOW_COMING || i->state == FOLLOW_WANTED;
     struct copy_description d;
     char *why;
 
-    if (row == NULL || i->state != FOLLOW_COMING ||
-        follow_obstacle_is_failing(i)) {
+    if (row == NULL || !waits_for_download || follow_obstacle_is_failing(i)) {
         return NULL;
     }
     if (follow_clock_is_overdue(&i->wait->clock) &&
