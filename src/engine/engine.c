@@ -52,8 +52,8 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/location/location_monitor.h"
-#include "engine/sync/location/dedup_access.h"
+#include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/transfer/dedup_access.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -392,7 +392,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
-    e->places = location_monitor_open(&e->core, e->check_days);
+    e->places = path_monitor_open(&e->core, e->check_days);
     pending_load(&e->core);
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
@@ -509,7 +509,7 @@ static void free_state(struct engine *e)
     manifest_refetch_free(e->restore);
     manifest_free(c->last_look);
     oldversion_free(c->oldversion);
-    location_monitor_close(e->places);
+    path_monitor_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     limits_free(c->limits);

@@ -50,7 +50,7 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/pending_control.h"
-#include "engine/sync/location/trashcmd.h"
+#include "engine/front/command/trashcmd.h"
 #include "engine/sync/location/undo.h"
 #include "engine/typedname.h"
 #include "engine/upgrade/pre01_login.h"

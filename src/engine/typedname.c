@@ -11,7 +11,7 @@
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -151,7 +151,7 @@ static void open_item(struct typedname *n, bool opens)
     transfer_when_open(n->task.core, row, on_open, n);
 }
 
-static void on_looked(void *arg, enum place_state state, const char *why)
+static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     struct typedname *n = arg;
     const struct command *command = n->task.command;
@@ -161,7 +161,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
         return;
     }
     if (why != NULL && (n->traits & TRAIT_NEEDS_FILES) != 0 &&
-        (state == PLACE_UNMOUNTED ||
+        (state == PATH_DISK_ABSENT ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
         task_end(&n->task, P2P_EIO, why);
     } else {
@@ -184,7 +184,7 @@ static void run(struct typedname *n)
             memcpy(n->copy, row->copy, INDEX_HASH);
             transfer_pool_expect(n->task.core, n->copy, true);
         }
-        location_look(n->task.core, row, on_looked, n);
+        path_look(n->task.core, row, on_looked, n);
     } else {
         open_item(n, command->name != NULL &&
                          (n->traits & (TRAIT_NO_ITEM | TRAIT_UNOPENED)) == 0);

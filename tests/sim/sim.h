@@ -440,6 +440,11 @@ void following_end_event(void);
 
 void obstacles_check(const struct rows *list); /* of `status`, at rest */
 
+/* ---- verdicts.c ---- */
+
+/* Whether the engine has found a copy missing, and always with this verdict. */
+bool verdicts_are_only(const char *word);
+
 /* ---- counters.c ---- */
 
 void counters_add(enum counter counter, unsigned count);

@@ -19,8 +19,8 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/location/location_monitor.h"
-#include "engine/sync/location/dedup_access.h"
+#include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/transfer/dedup_access.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -138,7 +138,7 @@ static void start_engine(struct core *c)
     played_group_open(c);
     transfer_pool_load(c);
     places_note_start(c->index);
-    (void)location_monitor_open(c, 0);
+    (void)path_monitor_open(c, 0);
     pending_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);

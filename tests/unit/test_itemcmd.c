@@ -21,7 +21,7 @@
 #include "engine/sync/pending/pending_store.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/front/command/unpublish.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
@@ -103,38 +103,38 @@ const struct roster_member *group_me(const struct group *g)
     return NULL;
 }
 
-void location_look(struct core *c, struct index_row *row, location_look_cb cb,
-                   void *arg)
+void path_look(struct core *c, struct index_row *row, path_look_cb cb,
+               void *arg)
 {
     (void)c;
     (void)row;
     cb(arg, PLACE_HERE, NULL);
 }
 
-void location_look_if(struct core *c, struct index_row *row, bool looks_inside,
-                      location_look_cb cb, void *arg)
+void path_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                  path_look_cb cb, void *arg)
 {
     (void)looks_inside;
-    location_look(c, row, cb, arg);
+    path_look(c, row, cb, arg);
 }
 
-void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+void path_monitor_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
     (void)c;
     cb(arg);
 }
 
-void location_refresh(struct core *c)
+void path_monitor_refresh(struct core *c)
 {
     (void)c;
 }
 
-void location_note_listing(struct core *c, const char *name)
+void path_monitor_note_listing(struct core *c, const char *name)
 {
     (void)c, (void)name;
 }
 
-void location_observe(struct core *c, void (*cb)(void *arg), void *arg)
+void path_monitor_observe(struct core *c, void (*cb)(void *arg), void *arg)
 {
     (void)c;
     (void)cb;

@@ -19,7 +19,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -442,8 +442,8 @@ static void forget_all(void)
     }
 }
 
-void location_look(struct core *c, struct index_row *row, location_look_cb cb,
-                   void *arg)
+void path_look(struct core *c, struct index_row *row, path_look_cb cb,
+               void *arg)
 {
     (void)c;
     (void)row;

@@ -270,6 +270,8 @@ static bool test(const struct phrase *p)
         return archive_is_in_trash(content_of(p->values[0], p->words[1]));
     case CONDITION_NOTICE:
         return sim_has_notice(p->words[0]);
+    case CONDITION_VERDICT:
+        return verdicts_are_only(p->words[0]);
     case CONDITION_STATUS:
         return sim_status_has(strcmp(p->words[0], "note") != 0,
                               strcmp(p->words[0], "problem") != 0, p->words[1]);

@@ -113,6 +113,7 @@ const struct form condition_forms[] = {
     {CONDITION_TRASH, "trash has VERSION PATH"},
     {CONDITION_NOTICE, "notice WORD"}, /* one since the start has this text */
 
+    {CONDITION_VERDICT, "verdict WORD"}, /* of path_verdict.h; no other */
     /* An entry, or one with this kind or cause, or with these quoted words in
        its message. */
     {CONDITION_STATUS, "status problem|note|entry [WORD]"},

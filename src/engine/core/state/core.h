@@ -96,6 +96,8 @@ struct core {
     struct loop *loop;
     struct link *link;
     struct profile *profile;
+    struct path_monitor *monitor;
+    struct path_looks *looks;
     struct session *session; /* NULL when no tracker is known */
     struct disk *disk;
     struct disk_port *port;

@@ -21,9 +21,10 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
@@ -292,7 +293,7 @@ static void count_work(void *count)
     }
 }
 
-static void on_look(void *arg, enum place_state state, const char *why)
+static void on_look(void *arg, enum path_verdict state, const char *why)
 {
     (void)arg; /* the look has brought the row up to date */
     (void)state;
@@ -321,7 +322,7 @@ static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
         row->files_removed = n[CHANGE_REMOVED];
         show_row(c, row);
         if (changed + n[CHANGE_REMOVED] > 0 && row->state == INDEX_COMPLETE) {
-            location_look(c, row, on_look, NULL);
+            path_look(c, row, on_look, NULL);
         }
     }
 }
@@ -458,7 +459,7 @@ static struct count *start_count(struct changes *all, const char *group,
 /* So `status` hears of new files. These disks have just been woken anyway. */
 static void count_unwatched(struct changes *all)
 {
-    struct map *due = location_take_unwatched(all->core);
+    struct map *due = path_monitor_take_unwatched(all->core);
     const struct group *g;
     size_t cursor = 0;
 

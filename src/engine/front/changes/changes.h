@@ -6,7 +6,7 @@
  * This module also counts the new, changed and removed files of the user's
  * originals for the file list: before `list_files` answers a script, and
  * periodically while a TUI shows the group. A folder without a watch is also
- * counted after each of its checks (location_monitor.h).
+ * counted after each of its checks (path_monitor.h).
  */
 #ifndef P2P_ENGINE_CHANGES_H
 #define P2P_ENGINE_CHANGES_H

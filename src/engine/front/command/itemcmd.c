@@ -27,7 +27,7 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/oldversion/oldversion_access.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"
@@ -188,16 +188,16 @@ void itemcmd_show_downloads(struct core *c, const struct command *command)
     const bool is_all = command_has(command, COMMAND_OPTION_ALL);
 
     if (is_all) { /* nothing else looks for an absent further copy */
-        location_refresh(c);
+        path_monitor_refresh(c);
     }
-    location_when_seen(c, on_seen, task_new(c, command, &task_stateless));
+    path_monitor_when_seen(c, on_seen, task_new(c, command, &task_stateless));
 }
 
 void itemcmd_list(struct core *c, const struct command *command)
 {
     struct task *t = task_new(c, command, &task_stateless);
 
-    location_when_seen(c, on_seen, t);
+    path_monitor_when_seen(c, on_seen, t);
 }
 
 void itemcmd_refuse(struct core *c, const struct command *command,

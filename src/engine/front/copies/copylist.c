@@ -11,7 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/trackerless_copy.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/lines.h"
@@ -236,6 +236,6 @@ void copylist_run(struct core *c, const struct command *command)
 
     if (e != NULL) {
         e->next = begin;
-        location_when_seen(c, errand_go_on, e);
+        path_monitor_when_seen(c, errand_go_on, e);
     }
 }

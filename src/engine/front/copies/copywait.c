@@ -19,7 +19,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/trackerless_copy.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -170,7 +170,7 @@ static void on_sent(void *arg, int code, const char *text, json_t *result)
     (void)result;
 }
 
-static void on_look(void *arg, enum place_state state, const char *why)
+static void on_look(void *arg, enum path_verdict state, const char *why)
 {
     struct copy_look *l = arg;
     struct core *c = l->core;
@@ -178,7 +178,7 @@ static void on_look(void *arg, enum place_state state, const char *why)
         c->is_stopping ? NULL
                        : copylist_own(c, lanmsg_text(l->question, "hash"));
     const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
-    const bool is_whole = g != NULL && state == PLACE_HERE &&
+    const bool is_whole = g != NULL && path_verdict_is_whole(state) &&
                           copy_state(c, row) == TRANSFER_SHARING;
     const bool is_of_talk = json_object_get(l->question, "talk") != NULL;
     const bool is_ours =
@@ -209,7 +209,7 @@ static bool look(struct core *c, json_t *question)
     struct copy_look l = {.core = c, .question = question};
 
     if (row != NULL) {
-        location_look(c, row, on_look, mem_dup(&l, sizeof l));
+        path_look(c, row, on_look, mem_dup(&l, sizeof l));
     } else {
         json_decref(question);
     }
@@ -220,7 +220,7 @@ static void on_question(struct core *c, json_t *question)
 {
     if (strlen(lanmsg_text(question, "ticket")) < TICKET_SIZE &&
         strlen(lanmsg_text(question, "user_id")) < CARD_ID_SIZE &&
-        location_count_looks(c, on_look) < COPYWAIT_LOOKS) {
+        path_look_count(c, on_look) < COPYWAIT_LOOKS) {
         (void)look(c, json_incref(question));
     }
 }

@@ -39,7 +39,7 @@
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrorstatus.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -105,7 +105,7 @@ static bool may_be_damaged(const struct status *s,
              : row->transfer != NULL
                  ? transfer_is_opening(row->transfer) ||
                        transfer_is_being_looked_at(row->transfer) ||
-                       location_is_judging(s->core)
+                       path_monitor_is_judging(s->core)
                  : is_unseen &&
                        (row->is_directory || row->state == INDEX_DAMAGED))) {
             return true;

@@ -21,7 +21,7 @@
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/location/replaced.h"
+#include "engine/sync/path_check/replaced.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"

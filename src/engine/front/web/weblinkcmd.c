@@ -24,8 +24,8 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -355,7 +355,7 @@ void weblinkcmd_resume(struct core *c)
     }
 }
 
-static void on_looked(void *arg, enum place_state state, const char *why)
+static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     (void)state;
     (void)why;
@@ -373,7 +373,7 @@ static void look_and_make(struct weblinkcmd *m)
         (m->is_file || weblink_original(m->task.core, m->link) == NULL)) {
         task_end(&m->task, P2P_EINVAL, _(needs_folder));
     } else if (row != NULL && row->state >= INDEX_COMPLETE) {
-        location_look(m->task.core, row, on_looked, m);
+        path_look(m->task.core, row, on_looked, m);
     } else {
         make(m);
     }

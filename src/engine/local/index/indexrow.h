@@ -109,17 +109,17 @@ struct index_row {
     bool is_offered;  /* index_set_offered() */
     bool is_standby;  /* index_set_standby() */
     bool is_served;   /* a file of a served directory */
-    bool is_away : 1; /* its path is missing (location/location_monitor.h) */
+    bool is_away : 1; /* its path is missing (path_check/path_monitor.h) */
     bool is_unmounted : 1; /* because its disk is not mounted */
     bool is_away_told : 1;
     bool is_watched : 1;       /* mirror/watches.h */
     bool is_up_to_date : 1;    /* watched, and the watch has no problem */
     bool shares_additions : 1; /* as last reported to a TUI */
     bool was_here : 1;         /* its path has been seen in this run */
-    bool is_quiet : 1;         /* location_monitor.c: changes cause an event */
-    bool is_polled : 1;   /* location_monitor.c: it could not get a watch */
-    bool yields : 1;      /* stalled; lets another copy be active */
-    bool is_replaced : 1; /* looks like ransomware (location/replaced.h) */
+    bool is_quiet : 1;         /* path_monitor.c: changes cause an event */
+    bool is_polled : 1;        /* path_monitor.c: it could not get a watch */
+    bool yields : 1;           /* stalled; lets another copy be active */
+    bool is_replaced : 1; /* looks like ransomware (path_check/replaced.h) */
     bool is_sibling : 1;  /* registered with update/dedup_sources.c */
     bool was_unfinished_sibling : 1; /* the same, before it was complete */
     bool is_taken_down : 1;          /* withdrawn, but not from this computer */

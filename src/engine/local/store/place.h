@@ -17,7 +17,6 @@ enum place_state {
     PLACE_HERE,
     PLACE_MISSING,   /* deleted, moved, or permission denied */
     PLACE_UNMOUNTED, /* its disk is not mounted, or does not answer */
-    PLACE_PARTLY, /* a folder that lacks files; only from location_monitor.h */
 };
 
 /* Check whether DIRECTORY/NAME exists, or else `staging`, the temporary name of

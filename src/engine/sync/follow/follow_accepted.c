@@ -20,7 +20,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/transfer/transfer.h"
@@ -236,7 +236,7 @@ static bool read_rule(struct follows *all, const char *id,
     r->is_once = r->is_confined = true;
     r->directory = mem_strdup(directory);
     r->takes_hidden = takes_hidden;
-    r->start = follow_directory_new(directory);
+    r->start = path_survey_new(directory);
     r->subtree = follow_subtree_new(prefix, NULL);
     r->progress_ms = follow_rule_now_ms(r);
     r->needs_stored_list = true;

@@ -31,10 +31,13 @@ struct pending_follow {
     struct listing item; /* zeros for a whole group */
     char *directory;     /* the rule's, once the item is known */
     /* What a worker examines first: for --once, or for a move; or NULL. */
-    struct follow_directory *start;
+    struct path_survey *start;
     struct follow_moves *moves;
     struct follow_losses *losses; /* for a stored rule with --into */
-    struct err unwritable;        /* likewise: why it is refused */
+    struct err refusal;           /* of that directory */
+    /* The path of the user's original, if `refusal` holds only when --into
+     * names it; or NULL. */
+    char *original;
     struct profiledb *db;
     struct follow_subtree *subtree; /* for `get` of a directory; or NULL */
 };

@@ -19,8 +19,9 @@
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/follow/follow_vanished.h"
-#include "engine/sync/location/location_monitor.h"
-#include "engine/sync/location/replaced.h"
+#include "engine/sync/path_check/path_look.h"
+#include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/path_check/replaced.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending.h"
@@ -95,7 +96,7 @@ bool follow_examine_yields(const struct follow_rule *r, const struct listing *l)
 
 /* Only wakes the rules. The check's findings change the row, and so arrive
  * through follow_run_on_row(). */
-static void on_looked(void *core, enum place_state state, const char *why)
+static void on_looked(void *core, enum path_verdict state, const char *why)
 {
     struct core *c = core;
 
@@ -108,7 +109,7 @@ static void on_looked(void *core, enum place_state state, const char *why)
 
 size_t follow_examine_count_looks(struct core *c)
 {
-    return location_count_looks(c, on_looked) + location_is_judging(c);
+    return path_look_count(c, on_looked) + path_monitor_is_judging(c);
 }
 
 bool follow_examine_is_checking(const struct index_row *row)
@@ -128,7 +129,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
         return;
     }
     if (i->needs_look && row->state != INDEX_INCOMPLETE) {
-        location_look(i->rule->all->core, row, on_looked, i->rule->all->core);
+        path_look(i->rule->all->core, row, on_looked, i->rule->all->core);
     }
     i->needs_look = false;
     facts->is_checking = follow_examine_is_checking(row);

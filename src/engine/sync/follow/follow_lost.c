@@ -5,15 +5,14 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/follow/follow_directory.h"
-#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/path_check/path_directory.h"
+#include "engine/sync/path_check/path_root.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
@@ -52,7 +51,7 @@ static void add_candidate(struct follow_losses *losses,
                        ? staging_name(row->file_name, row->group_id, row->by,
                                       row->name)
                        : NULL,
-        .arrival_ns = follow_directory_arrival_ns(row)};
+        .arrival_ns = path_directory_arrival_ns(row)};
 }
 
 struct follow_losses *follow_lost_list(struct follows *all, const char *group,
@@ -96,36 +95,32 @@ static bool is_missing(const struct candidate *k, struct profiledb *db)
     return place_is_missing(db, k->directory, k->name, k->staging);
 }
 
-/* A directory that is unmodified since its creation has never held a copy, so
- * it counts as missing. That also decides for a copy whose time of arrival is
- * not known exactly. */
-static int64_t creation_ns(const char *path)
+static bool went_with(const struct candidate *k,
+                      struct path_directory directory)
 {
-    const int64_t ns = follow_directory_creation_ns(path);
-    struct stat st;
-    const bool is_unused =
-        ns != 0 && stat(path, &st) == 0 &&
-        st.st_mtim.tv_sec * INT64_C(1000000000) + st.st_mtim.tv_nsec == ns;
+    const struct path_evidence facts = {.presence = PRESENCE_MISSING,
+                                        .directory = directory,
+                                        .arrival_ns = k->arrival_ns};
 
-    return is_unused ? INT64_MAX : ns;
+    return path_verdict_is_lost(path_verdict(&facts));
 }
 
 void follow_lost_search(struct follow_losses *losses, struct profiledb *db)
 {
-    int64_t top_ns;
+    struct path_directory root;
 
-    if (follow_place_check_top(db, losses->top, NULL, &(struct err){0}) ==
-        P2P_ENOENT) {
+    if (path_root_check_disk(db, losses->top, &(struct err){0}) < 0) {
         return;
     }
-    top_ns = creation_ns(losses->top);
+    root = path_directory_examine(losses->top, false);
     for (size_t n = 0; n < losses->count && !disk_is_ending(); n++) {
         struct candidate *k = &losses->candidates[n];
 
         if (mounts_is_below(k->directory, losses->top)) {
-            k->is_lost = top_ns > k->arrival_ns && is_missing(k, db);
+            k->is_lost = went_with(k, root) && is_missing(k, db);
         } else if (is_missing(k, db)) { /* so its disk answers */
-            k->is_lost = creation_ns(k->directory) > k->arrival_ns;
+            k->is_lost =
+                went_with(k, path_directory_examine(k->directory, false));
         }
     }
 }

@@ -21,7 +21,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
-#include "engine/sync/follow/follow_search.h"
+#include "engine/sync/path_check/path_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -40,7 +40,7 @@ enum { SEARCH_MS = 1000, SEARCH_DOUBLINGS = 9 };
 
 struct follow_moves {
     char *top; /* the rule's directory */
-    struct follow_search *searches;
+    struct path_search *searches;
     size_t count;
 };
 
@@ -59,7 +59,7 @@ bool follow_moved_is_elsewhere(const struct index_row *row,
 /* The old copy's row, if the search has found one that can take its place.
  * Otherwise NULL. */
 static struct index_row *find_replaced(struct core *c,
-                                       const struct follow_search *s)
+                                       const struct path_search *s)
 {
     struct index_row *row = index_find(c->index, &s->key);
     const struct index_row *there;
@@ -77,7 +77,7 @@ static struct index_row *find_replaced(struct core *c,
 }
 
 static int refuse_kept(struct core *c, const struct index_row *row,
-                       const struct follow_search *s, struct err *e)
+                       const struct path_search *s, struct err *e)
 {
     char *item =
         transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
@@ -98,7 +98,7 @@ static int refuse_kept(struct core *c, const struct index_row *row,
 }
 
 static int check_move(struct core *c, const struct index_row *row,
-                      const struct follow_search *s, struct err *e)
+                      const struct path_search *s, struct err *e)
 {
     if (s->is_kept_unknown) {
         return err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
@@ -115,7 +115,7 @@ static int check_move(struct core *c, const struct index_row *row,
     return 0;
 }
 
-static void store_move(struct core *c, const struct follow_search *s)
+static void store_move(struct core *c, const struct path_search *s)
 {
     const struct copy_row_key key = item_base_row_key(MOVE_PREFIX, s->key.copy);
     struct buf value;
@@ -132,7 +132,7 @@ static void store_move(struct core *c, const struct follow_search *s)
 /* Every rule drops its order for the old place, which would make that copy the
  * main one again. */
 static void take_over(struct follows *all, struct index_row *row,
-                      const struct follow_search *s)
+                      const struct path_search *s)
 {
     struct follow_rule *r;
 
@@ -155,14 +155,14 @@ static void take_over(struct follows *all, struct index_row *row,
 
 static void add_search(struct follow_moves *moves, const struct index_row *row)
 {
-    follow_search_init(&moves->searches[moves->count++], row);
+    path_search_init(&moves->searches[moves->count++], row);
 }
 
 static struct follow_moves *moves_new(const char *top, size_t most)
 {
     const struct follow_moves moves = {
         .top = mem_strdup(top),
-        .searches = mem_calloc(most + 1, sizeof(struct follow_search))};
+        .searches = mem_calloc(most + 1, sizeof(struct path_search))};
 
     return mem_dup(&moves, sizeof moves);
 }
@@ -210,7 +210,7 @@ void follow_moved_free(struct follow_moves *moves)
         return;
     }
     for (size_t n = 0; n < moves->count; n++) {
-        follow_search_close(&moves->searches[n]);
+        path_search_close(&moves->searches[n]);
     }
     free(moves->searches);
     free(moves->top);
@@ -221,7 +221,7 @@ void follow_moved_search(struct follow_moves *moves, struct profiledb *db,
                          bool adopts)
 {
     for (size_t n = 0; n < moves->count && !disk_is_ending(); n++) {
-        follow_search_run(&moves->searches[n], db, moves->top, adopts);
+        path_search_run(&moves->searches[n], db, moves->top, adopts);
     }
 }
 
@@ -229,7 +229,7 @@ int follow_moved_take_over(struct follows *all, struct follow_moves *moves,
                            struct err *e)
 {
     for (size_t n = 0; n < moves->count; n++) {
-        const struct follow_search *s = &moves->searches[n];
+        const struct path_search *s = &moves->searches[n];
         const struct index_row *row = find_replaced(all->core, s);
 
         if (row != NULL && check_move(all->core, row, s, e) < 0) {
@@ -271,7 +271,7 @@ static void search_free(void *arg)
 
 /* Only a command may go back to a copy that has lost the main role. */
 static bool is_former_main(struct core *c, const struct index_row *row,
-                           const struct follow_search *s)
+                           const struct path_search *s)
 {
     struct index_row there = *row;
 
@@ -301,7 +301,7 @@ static void count_search(struct follows *all, const struct index_row *row)
 static void search_done(void *arg)
 {
     struct background_search *b = arg;
-    const struct follow_search *s = b->moves->searches;
+    const struct path_search *s = b->moves->searches;
     struct core *c = b->all->core;
     const struct index_row *row =
         c->is_stopping ? NULL : index_find(c->index, &s->key);

@@ -3,7 +3,7 @@
  * elsewhere. `follow --into` does that whatever lies at the old place. A
  * running rule does it only for a main copy that is missing.
  *
- *   1. follow_search.h finds the new copy.
+ *   1. path_search.h finds the new copy.
  *   2. The move is stored, and the old copy becomes a secondary one.
  *   3. A rule downloads the item at the new place. That verifies the files
  *      there, and passes on the old copy's --keep and selection.

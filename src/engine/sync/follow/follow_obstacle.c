@@ -9,7 +9,7 @@
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/location/replaced.h"
+#include "engine/sync/path_check/replaced.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"

@@ -9,10 +9,8 @@
 
 #include "engine/sync/follow/follow_once.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -21,7 +19,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -187,13 +185,6 @@ bool follow_once_makes_job_copy(const struct follow_item *i)
            stored_rule(i->rule, i->by, i->name) == NULL;
 }
 
-static bool is_absent(const char *path)
-{
-    struct stat st;
-
-    return lstat(path, &st) < 0 && (errno == ENOENT || errno == ENOTDIR);
-}
-
 /* Only a file that is gone is excused. One that was forgotten, and still lies
  * there, must be current like any other. */
 bool follow_once_is_declined(const struct follow_item *i,
@@ -202,10 +193,14 @@ bool follow_once_is_declined(const struct follow_item *i,
     const struct follow_rule *r = i->rule;
     int64_t ms = 0;
     char *path = follow_rule_declined_at(r->all->core, l, &ms);
-    const bool is = path != NULL && mounts_is_below(path, r->directory) &&
-                    !follow_directory_is_gone(r->start, ms * 1000000) &&
-                    is_absent(path);
+    bool is = false;
 
+    if (path != NULL && mounts_is_below(path, r->directory)) {
+        const enum path_verdict verdict =
+            path_survey_judge_file(r->start, path, ms * 1000000);
+
+        is = path_verdict_is_missing(verdict) && !path_verdict_is_lost(verdict);
+    }
     free(path);
     return is;
 }
@@ -226,7 +221,8 @@ static bool is_lost(const struct follow_item *i, const struct index_row *held)
     if (r->is_confined && held->state == INDEX_INCOMPLETE) {
         return true; /* it has not arrived, so it is not excused */
     }
-    return follow_directory_has_lost(r->start, held, r->is_confined);
+    return path_verdict_is_lost(
+        path_survey_judge(r->start, held, r->is_confined));
 }
 
 bool follow_once_refill(struct follow_item *i, struct index_row *held)

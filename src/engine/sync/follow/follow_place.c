@@ -4,7 +4,6 @@
  *   "top PATH"   the id of the member who owns this top-level name
  *   "dir PATH"   the same for a directory of ours on a file system that cannot
  *                store our extended attribute (the "mark", xattr_tag.h)
- *   "disk PATH"  the identity of the disk of a rule's directory
  */
 #include "config.h"
 
@@ -12,7 +11,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -28,6 +26,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/path_check/path_root.h"
 #include "util/clock.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -68,123 +67,12 @@ static bool has_value(struct profiledb *db, char *key, const char *value,
     return result;
 }
 
-/* The identity of the disk of `directory`, or of its nearest existing
- * parent. */
-static uint64_t disk_of(struct profiledb *db, const char *directory)
-{
-    char *path = mem_printf("/.%s", directory);
-    uint64_t disk;
-    int fd;
-
-    while ((fd = open(path, O_PATH | O_CLOEXEC)) < 0 && strlen(path) > 2) {
-        *strrchr(path, '/') = '\0';
-    }
-    disk = mounts_identity(fd, mounts_id(AT_FDCWD, profiledb_dir(db)));
-    fd_close(fd);
-    free(path);
-    return disk;
-}
-
-static bool is_on_its_disk(struct profiledb *db, const char *directory,
-                           bool accepts)
-{
-    const uint64_t disk = disk_of(db, directory);
-    char *key = mem_printf("disk %s", directory);
-    char *value = mem_printf("%" PRIx64, disk);
-    uint8_t *stored = NULL;
-    const bool is_same = accepts ||
-                         profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key),
-                                       &stored, NULL) < 0 ||
-                         mounts_compare(strtoull((char *)stored, NULL, 16),
-                                        disk) != MOUNTS_OTHER;
-
-    if (is_same && !text_equal((char *)stored, value)) {
-        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
-                      strlen(value));
-    }
-    free(stored);
-    free(value);
-    free(key);
-    return is_same;
-}
-
-bool follow_place_begin(struct profiledb *db, const char *directory)
-{
-    place_note(db, directory);
-    return place_check_mounted(db, directory, &(struct err){0}) == 0 &&
-           !is_on_its_disk(db, directory, false);
-}
-
-void follow_place_accept(struct profiledb *db, const char *directory)
-{
-    (void)is_on_its_disk(db, directory, true);
-}
-
-static bool is_writable_folder(const char *directory, const char *name)
-{
-    char *path = mem_printf("%s/%s/", directory, name);
-    const bool is = access(path, W_OK | X_OK) == 0;
-
-    free(path);
-    return is;
-}
-
-int follow_place_check_top(struct profiledb *db, const char *directory,
-                           const char *item, struct err *e)
-{
-    if (place_check_mounted(db, directory, e) < 0) {
-        return P2P_ENOENT;
-    }
-    if (!is_on_its_disk(db, directory, false)) {
-        return err_set(e, P2P_ENOENT,
-                       _("%s is on another disk than before; 'follow' without "
-                         "--once accepts that"),
-                       directory);
-    }
-    if (item != NULL && is_writable_folder(directory, item)) {
-        return 0;
-    }
-    return access(directory, W_OK | X_OK) < 0 && errno != ENOENT
-               ? err_set_errno(e, errno, _("cannot write %s"), directory)
-               : 0;
-}
-
-int follow_place_check_writable(struct profiledb *db, const char *directory,
-                                const char *item, struct err *e)
-{
-    char *path;
-    int rv;
-
-    if (place_check_mounted(db, directory, &(struct err){0}) < 0 ||
-        (item != NULL && is_writable_folder(directory, item))) {
-        return 0;
-    }
-    path = mem_strdup(directory);
-    while ((rv = access(path, W_OK | X_OK)) < 0 && errno == ENOENT &&
-           strcmp(path, "/") != 0) {
-        char *slash = strrchr(path, '/');
-
-        slash[slash == path] = '\0';
-    }
-    if (rv < 0) {
-        (void)err_set_errno(e, errno, _("cannot write %s"), path);
-        rv = e->code = P2P_EIO;
-    }
-    free(path);
-    return rv;
-}
-
 static int check_disk(struct profiledb *db, const struct follow_place *p,
                       struct err *e)
 {
-    struct err top = {0};
-
-    if (mounts_is_below(p->directory, p->top) &&
-        follow_place_check_top(db, p->top, NULL, &top) == P2P_ENOENT) {
-        *e = top;
-        return P2P_ENOENT;
-    }
-    return 0;
+    return mounts_is_below(p->directory, p->top)
+               ? path_root_check_disk(db, p->top, e)
+               : 0;
 }
 
 /* ---- The directories of served files ------------------------------------ */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_place: chooses and prepares an item's destination below a rule's
- * directory, and checks that this directory is still on the same disk.
- * Functions that take a profiledb block. */
+ * directory. Functions that take a profiledb block. */
 #ifndef P2P_ENGINE_FOLLOW_PLACE_H
 #define P2P_ENGINE_FOLLOW_PLACE_H
 
@@ -30,24 +29,6 @@ struct follow_place {
      * new name; or NULL. The caller frees both. */
     char *cleared, *aside;
 };
-
-/* For the `follow` command: remember the disk of the rule's `directory`.
- * Returns true if another disk than before is mounted there; only
- * follow_place_accept() then records that one as the rule's. */
-bool follow_place_begin(struct profiledb *db, const char *directory);
-void follow_place_accept(struct profiledb *db, const char *directory);
-
-/* Check that a rule's `directory` is usable. Returns 0, P2P_ENOENT if its disk
- * is not mounted or is another one, or another error if it is not writable. For
- * a rule with one `item` (else NULL), it is enough that the item's folder is
- * writable. */
-int follow_place_check_top(struct profiledb *db, const char *directory,
-                           const char *item, struct err *e);
-
-/* For `follow --into`: returns P2P_EIO if `directory` can be neither written
- * nor created, although its disk is mounted. `item` is as above. */
-int follow_place_check_writable(struct profiledb *db, const char *directory,
-                                const char *item, struct err *e);
 
 /* The next two functions return 0 or an error code: P2P_EOCCUPIED if files that
  * are not ours are in the way, or P2P_EAGAIN if the call must be repeated with

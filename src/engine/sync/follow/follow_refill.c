@@ -11,7 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -106,15 +106,15 @@ static void fill(struct refill *f)
     when_settled(f, look_at_next);
 }
 
-static void on_looked(void *arg, enum place_state state, const char *why)
+static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     struct refill *f = arg;
     const struct index_row *row = f->group == NULL ? row_of(f) : NULL;
 
     (void)why;
-    if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
+    if (row != NULL && state == PATH_LACKS_FILES && !row->is_partial) {
         when_settled(f, fill);
-    } else if (row != NULL && state == PLACE_MISSING) {
+    } else if (row != NULL && path_verdict_is_missing(state)) {
         forget(f);
     } else {
         look_at_next(f);
@@ -182,7 +182,7 @@ static void look_at_next(struct refill *f)
            (row = index_next(f->core->index, NULL, &f->cursor)) != NULL) {
         if (is_of_rule(f, row)) {
             memcpy(f->hash, row->hash, sizeof f->hash);
-            location_look(f->core, row, on_looked, f);
+            path_look(f->core, row, on_looked, f);
             return;
         }
     }

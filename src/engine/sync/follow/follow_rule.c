@@ -21,7 +21,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/pending/pending.h"
@@ -206,7 +206,7 @@ void follow_rule_free(struct follow_rule *r)
     follow_rule_drop_items(r);
     map_free(r->items, NULL);
     follow_known_unref(r->known);
-    follow_directory_free(r->start);
+    path_survey_free(r->start);
     follow_subtree_free(r->subtree);
     free(r->key);
     free(r->group);
@@ -408,6 +408,22 @@ char *follow_rule_declined_at(struct core *c, const struct listing *l,
     free(value);
     free(key);
     return path;
+}
+
+static void find_declined_file(void *survey, const struct profiledb_row *row)
+{
+    struct unpack u = {.at = row->value, .left = row->size};
+    const char *path = row->is_damaged ? NULL : unpack_text(&u);
+
+    if (path != NULL) {
+        path_survey_find_file(survey, path);
+    }
+}
+
+void follow_rule_find_declined(struct profiledb *db, struct path_survey *survey)
+{
+    (void)profiledb_each(db, PROFILEDB_FOLLOWS, "removed ", strlen("removed "),
+                         find_declined_file, survey);
 }
 
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,

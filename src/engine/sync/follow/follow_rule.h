@@ -88,7 +88,7 @@ struct follow_rule {
     bool is_once;
     /* With --once, the request that is answered when the rule ends; or 0. */
     uint64_t request;
-    struct follow_directory *start; /* with --once, else NULL */
+    struct path_survey *start;      /* with --once, else NULL */
     bool is_confined;               /* it has --once and --into */
     struct follow_subtree *subtree; /* for `get` of a directory; else NULL */
     /* If a screen has made that request, else NULL; follows.c frees it. */
@@ -208,6 +208,10 @@ bool follow_rule_is_declined(struct core *c, const struct listing *l);
 void follow_rule_decline_copy(struct core *c, const struct index_row *row);
 char *follow_rule_declined_at(struct core *c, const struct listing *l,
                               int64_t *wall_ms);
+
+/* Have the survey look for each of those files. Blocks. */
+void follow_rule_find_declined(struct profiledb *db,
+                               struct path_survey *survey);
 
 /* Find the rule's follow_item. If there is none, creates it when `may_add` is
  * set, and otherwise returns NULL. */

@@ -4,20 +4,16 @@
 #include "engine/sync/follow/follow_vanished.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/diskping.h"
-#include "engine/local/disk/mounts.h"
-#include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/store/place.h"
-#include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_obstacle.h"
+#include "engine/sync/path_check/path_probe.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
@@ -29,39 +25,36 @@ enum { RECHECK_MS = 10 * 60 * 1000 };
 struct directory_check {
     struct follows *all;
     struct profiledb *db;
-    struct index_key key;
     char *wait_key;
-    char *directory, *name;
-    char *staging; /* NULL unless the copy is unfinished */
-    char *top;     /* the rule's directory */
+    char *root; /* the rule's directory */
+    struct path_probe probe;
+    bool is_original;
     enum follow_absence absence;
     bool starts_again;
 };
 
-static enum follow_absence find_absence(const struct directory_check *d)
+/* A running rule does not care whether the directory was replaced: its own next
+ * download may do that. */
+static enum follow_absence absence_of(const struct path_probe *probe)
 {
-    char *path = mem_printf("%s/", d->directory); /* fails for a file */
-    const bool is_there = diskping_answers(d->directory, DISKPING_SPIN_UP) &&
-                          access(path, F_OK) == 0;
-    const bool is_writable = is_there && access(path, W_OK | X_OK) == 0;
-    struct err e = {0};
-
-    free(path);
-    if (!is_there || place_check_mounted(d->db, d->directory, &e) < 0) {
+    switch (probe->verdict) {
+    case PATH_DIRECTORY_GONE:
+    case PATH_OTHER_DISK:
+    case PATH_DISK_ABSENT:
         return ABSENCE_OF_DIRECTORY;
+    case PATH_DENIED:
+        return ABSENCE_OF_ACCESS;
+    default:
+        return probe->facts.directory.is_read_only ? ABSENCE_OF_ACCESS
+                                                   : ABSENCE_OF_COPY;
     }
-    if (mounts_is_below(d->directory, d->top) &&
-        follow_place_check_top(d->db, d->top, NULL, &e) == P2P_ENOENT) {
-        return ABSENCE_OF_DIRECTORY;
-    }
-    return is_writable ? ABSENCE_OF_COPY : ABSENCE_OF_ACCESS;
 }
 
 /* An unfinished update has the complete version before it as its base. */
 static bool is_first_download(const struct directory_check *d)
 {
     struct item_record *base = NULL;
-    const int rv = item_base_load(d->db, d->key.copy, &base);
+    const int rv = item_base_load(d->db, d->probe.row.copy, &base);
     const bool is_first = rv == P2P_ENOENT || (rv == 0 && !base->complete);
 
     item_record_free(base);
@@ -72,11 +65,15 @@ static void check_work(void *arg)
 {
     struct directory_check *d = arg;
 
-    d->absence = find_absence(d);
-    if (d->absence == ABSENCE_OF_COPY && d->staging != NULL &&
-        is_first_download(d)) {
-        d->starts_again =
-            place_is_missing(d->db, d->directory, d->name, d->staging);
+    if (!diskping_answers(d->probe.directory, DISKPING_SPIN_UP)) {
+        d->absence = ABSENCE_OF_DIRECTORY;
+        return;
+    }
+    path_probe_take(&d->probe, d->db);
+    d->absence = absence_of(&d->probe);
+    if (d->absence == ABSENCE_OF_COPY && d->probe.staging != NULL &&
+        !d->is_original && path_verdict_is_missing(d->probe.verdict)) {
+        d->starts_again = is_first_download(d);
     }
 }
 
@@ -85,10 +82,8 @@ static void check_free(void *arg)
     struct directory_check *d = arg;
 
     free(d->wait_key);
-    free(d->directory);
-    free(d->name);
-    free(d->staging);
-    free(d->top);
+    free(d->root);
+    path_probe_close(&d->probe);
     free(d);
 }
 
@@ -120,7 +115,7 @@ static void check_done(void *arg)
     struct follow_wait *w = map_get_text(d->all->waits.by_key, d->wait_key);
 
     if (w != NULL && !c->is_stopping) {
-        struct index_row *copy = index_find(c->index, &d->key);
+        struct index_row *copy = index_find(c->index, &d->probe.row);
 
         w->is_checking = false;
         if (has_vanished(copy)) {
@@ -137,15 +132,12 @@ static void start_check(struct follow_item *i, const struct index_row *copy)
 
     d->all = all;
     d->db = profile_db(all->core->profile);
-    d->key = copy->key;
     d->wait_key = mem_strdup(i->wait->key);
-    d->directory = mem_strdup(copy->directory);
-    d->name = mem_strdup(copy->file_name);
-    d->top = mem_strdup(i->rule->directory);
-    if (copy->state == INDEX_INCOMPLETE && !copy->is_original) {
-        d->staging =
-            staging_name(copy->file_name, copy->group_id, copy->by, copy->name);
-    }
+    d->root = mem_strdup(i->rule->directory);
+    d->is_original = copy->is_original;
+    path_probe_init(&d->probe, copy);
+    d->probe.examines_directory = true;
+    d->probe.root = d->root;
     i->wait->is_checking = true;
     i->wait->checked_ms = follow_rule_now_ms(i->rule);
     disk_submit(all->core->port, &(struct disk_job){.work = check_work,

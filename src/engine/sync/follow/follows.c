@@ -29,10 +29,11 @@
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/follow/follows_internal.h"
+#include "engine/sync/path_check/path_root.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
@@ -142,14 +143,14 @@ static void look_work(void *arg)
         char *others = row->reason;
 
         if (l->has_new_disk) { /* second pass, after the refill */
-            follow_place_accept(l->db, row->path);
+            path_root_accept(l->db, row->path);
             l->has_new_disk = false;
-        } else if (l->begins && follow_place_begin(l->db, row->path) &&
+        } else if (l->begins && path_root_begin(l->db, row->path) &&
                    l->request != 0) {
             l->has_new_disk = true;
             return;
         }
-        if (follow_place_check_top(l->db, row->path, row->name, &l->err) < 0) {
+        if (path_root_check(l->db, row->path, row->name, &l->err) < 0) {
             row->reason = others != NULL
                               ? mem_printf("%s; %s", l->err.text, others)
                               : mem_strdup(l->err.text);
@@ -722,7 +723,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     follow_timing_open(all);
     follow_rule_load_all(all);
     follow_accepted_load_all(all);
-    location_when_seen(c, on_places_seen, c);
+    path_monitor_when_seen(c, on_places_seen, c);
 }
 
 void follows_stop(struct core *c)

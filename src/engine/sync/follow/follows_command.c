@@ -24,7 +24,8 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_copies.h"
-#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/path_check/path_root.h"
+#include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_lost.h"
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
@@ -230,7 +231,7 @@ static struct follow_rule *make_rule(struct pending_follow *p,
         follows_of(p->task.core), group_key(g), group_name(g),
         names_item(p) ? p->item.by : NULL, names_item(p) ? p->item.name : NULL);
 
-    r->directory = mem_strdup(p->start != NULL ? follow_directory_top(p->start)
+    r->directory = mem_strdup(p->start != NULL ? path_survey_root(p->start)
                                                : p->directory);
     r->is_once = p->start != NULL;
     r->request = r->is_once ? command->request : 0;
@@ -312,8 +313,8 @@ static void on_examined(void *task)
 
     if (g == NULL) {
         task_end(&p->task, P2P_EACCES, _("you are not in its group"));
-    } else if (p->unwritable.code != 0) {
-        task_end(&p->task, p->unwritable.code, p->unwritable.text);
+    } else if (p->refusal.code != 0) {
+        task_end(&p->task, p->refusal.code, p->refusal.text);
     } else if (p->moves != NULL &&
                follow_moved_take_over(follows_of(c), p->moves, &e) < 0) {
         task_end(&p->task, e.code, e.text);
@@ -323,17 +324,34 @@ static void on_examined(void *task)
     }
 }
 
+/* Whether --into is the path or the directory of `p->original`. Blocks. */
+static bool names_original(const struct pending_follow *p)
+{
+    const char *into = p->task.command->path;
+    const char *slash = strrchr(p->original, '/');
+    char *directory = mem_strndup(p->original, (size_t)(slash - p->original));
+    const bool names =
+        place_is_same(directory, into) || place_is_same(p->original, into);
+
+    free(directory);
+    return names;
+}
+
 static void examine_work(void *task)
 {
     struct pending_follow *p = task;
 
     if (p->start != NULL) {
-        follow_directory_scan(p->start, p->db);
+        path_survey_run(p->start, p->db);
+        follow_rule_find_declined(p->db, p->start);
+        if (p->original != NULL && !names_original(p)) {
+            p->refusal = (struct err){0}; /* it makes a secondary copy */
+        }
         return;
     }
-    if (follow_place_check_writable(p->db, p->directory,
-                                    names_item(p) ? p->item.name : NULL,
-                                    &p->unwritable) < 0) {
+    if (path_root_check_writable(p->db, p->directory,
+                                 names_item(p) ? p->item.name : NULL,
+                                 &p->refusal) < 0) {
         return;
     }
     follow_lost_search(p->losses, p->db);
@@ -343,10 +361,10 @@ static void examine_work(void *task)
     }
 }
 
-static struct follow_directory *list_places(const struct pending_follow *p,
-                                            const struct group *g)
+static struct path_survey *list_places(const struct pending_follow *p,
+                                       const struct group *g)
 {
-    struct follow_directory *d = follow_directory_new(p->directory);
+    struct path_survey *d = path_survey_new(p->directory);
     const struct follow_rule *model = find_model(p, g);
     const struct index_row *row;
     size_t cursor = 0;
@@ -354,11 +372,11 @@ static struct follow_directory *list_places(const struct pending_follow *p,
     while ((row = index_next_copy(p->task.core->index, group_name(g),
                                   &cursor)) != NULL) {
         if (!names_item(p) || index_is_of(row, &p->item)) {
-            follow_directory_add_copy(d, row);
+            path_survey_add_copy(d, row);
         }
     }
     if (model != NULL) {
-        follow_directory_add_rule(d, model->directory);
+        path_survey_add_directory(d, model->directory);
     }
     return d;
 }
@@ -397,12 +415,13 @@ static void pending_clear(void *pending)
 
     follow_continue_clear(p);
     selection_clear(&p->exclusions);
-    follow_directory_free(p->start);
+    path_survey_free(p->start);
     follow_moved_free(p->moves);
     follow_lost_free(p->losses);
     follow_subtree_free(p->subtree);
     free(p->directory);
     free(p->usual);
+    free(p->original);
 }
 
 static const struct task_type follow_task = {
@@ -462,20 +481,9 @@ static bool has_words(const char *lines)
 
 /* An original has all files and keeps none. A user who believed otherwise would
  * delete files from it, and so from every copy. */
-static int check_original(struct core *c, const struct command *command,
-                          const struct catalog_file *f, struct err *e)
+static int check_original(const struct index_row *own,
+                          const struct command *command, struct err *e)
 {
-    const struct index_row *own =
-        original_of(c, (struct listing[]){catalog_listing(f)});
-
-    if (own == NULL) {
-        return 0;
-    }
-    if (command_has(command, COMMAND_OPTION_ONCE) && command->path != NULL &&
-        !place_is_same(own->directory, command->path) &&
-        !transfer_row_is_at(own, command->path)) {
-        return 0; /* it makes a secondary copy */
-    }
     if (command_has(command, COMMAND_OPTION_KEEP)) {
         return err_set(e, P2P_EINVAL,
                        _("--keep is for downloads, and this is an original"));
@@ -494,10 +502,26 @@ static int check_original(struct core *c, const struct command *command,
 static int check_target(struct pending_follow *p, const struct catalog *k,
                         const struct catalog_file *f, struct err *e)
 {
+    const struct command *command = p->task.command;
+    const struct index_row *own = NULL;
+
     if (p->subtree != NULL) {
-        return follow_subtree_choose(p->subtree, k, p->task.command->names, e);
+        return follow_subtree_choose(p->subtree, k, command->names, e);
     }
-    return f != NULL ? check_original(p->task.core, p->task.command, f, e) : 0;
+    if (f != NULL) {
+        own = original_of(p->task.core, (struct listing[]){catalog_listing(f)});
+    }
+    if (own == NULL) {
+        return 0;
+    }
+    if (!command_has(command, COMMAND_OPTION_ONCE) || command->path == NULL) {
+        return check_original(own, command, e);
+    }
+    if (check_original(own, command, &p->refusal) < 0) {
+        free(p->original);
+        p->original = mem_join(own->directory, own->file_name);
+    }
+    return 0;
 }
 
 /* A whole group can be followed while its tracker is offline, except with
@@ -690,10 +714,30 @@ static void note_removal(struct core *c, const struct index_row *row)
     }
 }
 
-static void decline(struct core *c, const struct index_row *row)
+/* A file that is only forgotten stays, which a running --once must know. */
+static void note_staying(struct core *c, const struct index_row *row)
 {
-    if (row != NULL) {
-        follow_rule_decline_copy(c, row);
+    char *path = mem_join(row->directory, row->file_name);
+    const struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (r->start != NULL) {
+            path_survey_add_file(r->start, path);
+        }
+    }
+    free(path);
+}
+
+static void decline(struct core *c, const struct index_row *row,
+                    const struct command *command)
+{
+    if (row == NULL) {
+        return;
+    }
+    follow_rule_decline_copy(c, row);
+    if (command->kind != COMMAND_REMOVE && !row->is_away) {
+        note_staying(c, row);
     }
     note_removal(c, row);
 }
@@ -718,14 +762,15 @@ void follows_note_command(struct core *c, const struct command *command)
         command->name != NULL) {
         (void)transfer_row_of_command(c, command, &row, &(struct err){0});
         if (row != NULL && row->role == INDEX_MAIN) {
-            decline(c, row);
+            decline(c, row, command);
         } else {
             note_removal(c, row);
         }
-        decline(c, pending_control_named(c, command));
+        decline(c, pending_control_named(c, command), command);
     }
     while (command->kind == COMMAND_CLEAR &&
            (row = index_next(c->index, NULL, &cursor)) != NULL) {
-        decline(c, row->is_away || indexrow_is_stopped(row) ? row : NULL);
+        decline(c, row->is_away || indexrow_is_stopped(row) ? row : NULL,
+                command);
     }
 }

@@ -29,8 +29,8 @@
 #include "engine/sync/mirror/watches_record.h"
 #include "engine/sync/mirror/watches_row.h"
 #include "engine/sync/mirror/watches_strays.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharecmd.h"
@@ -594,7 +594,7 @@ static void on_scan(void *arg, struct dirscan *found)
     treewatch_go_on(w->tree);
 }
 
-static void on_looked(void *arg, enum place_state state, const char *why)
+static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     (void)arg; /* the check itself has marked the row as away */
     (void)state;
@@ -611,7 +611,7 @@ static void show_absence(struct item_watch *w)
     struct index_row *row = watches_row_mark(w);
 
     if (row != NULL && !row->is_away && !w->core->is_stopping) {
-        location_look(w->core, row, on_looked, NULL);
+        path_look(w->core, row, on_looked, NULL);
     }
     set_problem(w, "away", text);
     free(text);

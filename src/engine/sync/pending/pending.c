@@ -19,7 +19,7 @@
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/pending_window.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
@@ -281,7 +281,7 @@ static void note_file(struct core *c, const char *group,
         end_older(c, group, f);
     }
     if (row == NULL) {
-        location_note_listing(c, f->name);
+        path_monitor_note_listing(c, f->name);
     } else if (f->is_directory) {
         const struct listing l = catalog_listing(f);
         const struct index_row *held = index_main(c->index, &l, INDEX_ANY_KIND);
@@ -331,7 +331,7 @@ static void on_mounts(void *core)
 
 void pending_load(struct core *c)
 {
-    location_observe(c, on_mounts, c);
+    path_monitor_observe(c, on_mounts, c);
     pending_store_load(pending_store_of(c));
     timer_start(pending_store_of(c)->soon, 0);
 }

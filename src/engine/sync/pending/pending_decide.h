@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "engine/local/store/place.h"
+#include "engine/sync/path_check/path_verdict.h"
 
 struct index_row;
 struct listing;
@@ -15,7 +15,7 @@ struct listing;
 struct pending_facts {
     const struct listing *listed; /* the catalog's valid listing, or NULL */
     const struct index_row *held; /* the local copy, or NULL */
-    enum place_state place;       /* of the path of `held`, just checked */
+    enum path_verdict place;      /* of the path of `held`, just checked */
     const char *directory;        /* the named destination; NULL: any */
     const char *file_name;        /* NULL: any */
     bool is_changed; /* `held` is a download with changed or missing files */

@@ -14,7 +14,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending_abandoned.h"
@@ -511,7 +511,8 @@ static void explain_refusal(struct pending_item *o,
     if (f->is_forbidden) {
         pending_attempt_set_error(o, P2P_EACCES,
                                   transfer_reason(f->held->transfer));
-    } else if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+    } else if (f->held != NULL && path_verdict_is_missing(f->place) &&
+               f->is_followed) {
         err_set(&o->attempt->err, P2P_ENOENT,
                 _("%s/%s was deleted or moved; 'get' brings it back"),
                 f->held->directory, f->held->file_name);
@@ -643,9 +644,9 @@ static void miss_disk(struct pending_item *o, const struct index_row *further)
 
 static struct pending_facts gather_facts(struct pending_item *o,
                                          struct index_row *row,
-                                         enum place_state place)
+                                         enum path_verdict place)
 {
-    struct transfer *t = row != NULL && place != PLACE_MISSING
+    struct transfer *t = row != NULL && !path_verdict_is_missing(place)
                              ? transfer_of(o->all->core, row)
                              : NULL;
     const bool is_further = row != NULL && row->role == INDEX_FURTHER;
@@ -655,17 +656,17 @@ static struct pending_facts gather_facts(struct pending_item *o,
         .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
         .held = row,
         /* A copy whose record is unreadable counts as missing. */
-        .place = t != NULL ? place : PLACE_MISSING,
+        .place = t != NULL ? place : PATH_DELETED,
         .directory = names_place ? o->target->directory : NULL,
         .file_name = t != NULL ? pending_location_name(o, t) : NULL,
         .is_changed =
             t != NULL && !row->is_original &&
-            (place == PLACE_PARTLY ||
+            (place == PATH_LACKS_FILES ||
              (transfer_was_complete(t) && !transfer_is_complete(t))) &&
             !pending_location_has_copy(o, row, pending_location_name(o, t)),
         .is_on_same_disk =
             t != NULL && names_place && !o->is_followed &&
-            place != PLACE_UNMOUNTED &&
+            place != PATH_DISK_ABSENT &&
             place_is_on_disk_of(o->target->directory, row->directory),
         .adopts = o->adopts && row != NULL && pending_is_at_target(o, row) &&
                   (!is_further || o->attempt->err.code == 0),
@@ -684,7 +685,7 @@ static struct pending_facts gather_facts(struct pending_item *o,
 }
 
 static void decide(struct pending_item *o, struct index_row *row,
-                   enum place_state place, const struct group *ready)
+                   enum path_verdict place, const struct group *ready)
 {
     static const char *const verdicts[] = {
         [PENDING_DOWNLOAD] = "download it",
@@ -705,7 +706,7 @@ static void decide(struct pending_item *o, struct index_row *row,
 
         o->attempt->claim = returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
     }
-    if (is_further && place == PLACE_UNMOUNTED) {
+    if (is_further && place == PATH_DISK_ABSENT) {
         miss_disk(o, row);
         return;
     }
@@ -748,7 +749,7 @@ static void decide(struct pending_item *o, struct index_row *row,
     }
 }
 
-static void on_looked(void *arg, enum place_state place, const char *why)
+static void on_looked(void *arg, enum path_verdict place, const char *why)
 {
     struct pending_item *o = pending_attempt_resume(arg);
     const struct index_row *row;
@@ -860,16 +861,16 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
         a->look = (struct pending_look){0};
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {
-        decide(o, row, PLACE_HERE, ready);
+        decide(o, row, PATH_HERE, ready);
     } else if (!look_holds(&a->look, row)) {
         a->look.row = row->key;
         /* A follow rule's update finds the changed files itself, so it skips
          * the check of the files inside the copy. */
-        location_look_if(o->all->core, row,
-                         !o->is_followed || !a->is_listed ||
-                             row == pending_attempt_held(o),
-                         on_looked, pending_attempt_await(o, false));
-    } else if (a->look.place == PLACE_MISSING ||
+        path_look_if(o->all->core, row,
+                     !o->is_followed || !a->is_listed ||
+                         row == pending_attempt_held(o),
+                     on_looked, pending_attempt_await(o, false));
+    } else if (path_verdict_is_missing(a->look.place) ||
                !transfer_must_wait(o->all->core, row)) {
         decide(o, row, a->look.place, ready);
     }

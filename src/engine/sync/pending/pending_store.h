@@ -15,9 +15,9 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/store/place.h"
 #include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_verdict.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/pending_request.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -44,7 +44,7 @@ enum { PENDING_WINDOWS = PENDING_LARGE + 1 };
  * none. */
 struct pending_look {
     struct index_key row;
-    enum place_state place;
+    enum path_verdict place;
     bool was_away;
 };
 

@@ -17,7 +17,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/share/sharing_version.h"
@@ -258,7 +258,7 @@ static bool read_first(struct sharecmd *s, const struct index_row *row,
     return s->is_looking;
 }
 
-static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
+static void look(struct sharecmd *s, struct index_row *row, path_look_cb cb)
 {
     const struct transfer *t = row->transfer;
 
@@ -268,9 +268,9 @@ static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
     if (t != NULL && transfer_is_lost(t) &&
         (transfer_is_opening(t) || transfer_is_locked(t)) &&
         is_same_place(s, row->directory, row->file_name)) {
-        cb(s, PLACE_HERE, NULL);
+        cb(s, PATH_HERE, NULL);
     } else {
-        location_look(s->core, row, cb, s);
+        path_look(s->core, row, cb, s);
     }
 }
 
@@ -300,7 +300,7 @@ static void wait_for(struct sharecmd *s, const struct index_row *row)
     copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
 }
 
-static void on_checked(void *arg, enum place_state state, const char *why)
+static void on_checked(void *arg, enum path_verdict state, const char *why)
 {
     (void)arg, (void)state, (void)why;
 }
@@ -310,7 +310,7 @@ static void on_checked(void *arg, enum place_state state, const char *why)
 static void check_if_yielded(const struct sharecmd *s, struct index_row *row)
 {
     if (s->has_yielded && row != NULL && !s->core->is_stopping) {
-        location_look(s->core, row, on_checked, NULL);
+        path_look(s->core, row, on_checked, NULL);
     }
 }
 
@@ -440,12 +440,13 @@ static void move_former(void *arg)
     sharing_adopt(s);
 }
 
-static void on_former_looked(void *arg, enum place_state state, const char *why)
+static void on_former_looked(void *arg, enum path_verdict state,
+                             const char *why)
 {
     struct sharecmd *s = arg;
 
     (void)why;
-    s->has_former = state == PLACE_MISSING;
+    s->has_former = path_verdict_is_missing(state);
     move_former(s);
 }
 
@@ -545,7 +546,7 @@ static void move_item(struct sharecmd *s, struct index_row *row)
 
 /* The item already has a copy that is unfinished or at another path. Unless
  * that copy is missing or damaged, the shared files are only a duplicate. */
-static void on_looked(void *arg, enum place_state state, const char *why)
+static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     struct sharecmd *s = arg;
     struct index_row *row;
@@ -557,7 +558,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     row = index_get(s->core->index, s->manifest->hash);
     if (row == NULL) {
         add_item(s);
-    } else if (state != PLACE_HERE || row->state == INDEX_DAMAGED ||
+    } else if (!path_verdict_is_whole(state) || row->state == INDEX_DAMAGED ||
                s->takes_over ||
                (row->transfer != NULL &&
                 transfer_state(row->transfer) == TRANSFER_CHECKING)) {

@@ -11,7 +11,6 @@
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_why.h"

@@ -661,11 +661,6 @@ void transfer_pool_deactivate(struct core *c, struct index_row *row)
     transfer_deactivate(c, row);
 }
 
-struct location_monitor **transfer_pool_places(const struct core *c)
-{
-    return &c->pool->places;
-}
-
 void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
 {
     struct index_row *row;

@@ -20,7 +20,6 @@ struct core;
 struct index_row;
 struct item_record;
 struct manifest;
-struct location_monitor;
 struct transfer;
 
 /* Create and free c->pool. Closing stores the rows of the idle transfers, and
@@ -101,9 +100,6 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
  * location/active_copy.c. At most one row of a version is active. */
 void transfer_pool_activate(struct core *c, struct index_row *row);
 void transfer_pool_deactivate(struct core *c, struct index_row *row);
-
-/* The slot in which location/location_monitor.c keeps its state. */
-struct location_monitor **transfer_pool_places(const struct core *c);
 
 /* The handlers for on_wanted and on_rested in struct server_ops. */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);

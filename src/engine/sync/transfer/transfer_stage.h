@@ -117,7 +117,6 @@ struct transfer_pool {
     size_t settled; /* transfers that came to rest since the last sweep */
     size_t waking;
     bool is_pressed;
-    struct location_monitor *places;
     struct copylocks *locks;
     void (*reconcile)(struct transfer *t); /* for transfer_touch() */
     void (*discard)(struct transfer *t);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/trashcmd.h"
+#include "engine/front/command/trashcmd.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -14,7 +14,7 @@
 #include "../lib/sample.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_search.h"
+#include "engine/sync/path_check/path_search.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -27,11 +27,11 @@ static bool is_kept_unknown(bool do_reads_fail)
                                   .by = "2",
                                   .name = "album"};
     char *state_dir = sample_directory(), *top = sample_directory(), *staging;
-    struct follow_search s;
+    struct path_search s;
     struct profile *p;
     bool is_unknown;
 
-    follow_search_init(&s, &row);
+    path_search_init(&s, &row);
     staging = mem_join(top, s.staging);
     assert_int_equal(mkdir(staging, 0700), 0);
     /* After a reopening, no row is cached. */
@@ -41,11 +41,11 @@ static bool is_kept_unknown(bool do_reads_fail)
     if (do_reads_fail) {
         faultyread_all_after(0);
     }
-    follow_search_run(&s, profile_db(p), top, false);
+    path_search_run(&s, profile_db(p), top, false);
     (void)faultyread_stop();
     assert_string_equal(s.found, top);
     is_unknown = s.is_kept_unknown;
-    follow_search_close(&s);
+    path_search_close(&s);
     profile_close(p);
     free(staging);
     sample_remove(top);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/path_check/path_monitor.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,10 +15,12 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/location/location_probe.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/path_check/path_look.h"
+#include "engine/sync/path_check/path_probe.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/location/replaced.h"
-#include "engine/sync/location/scrub.h"
+#include "engine/sync/path_check/replaced.h"
+#include "engine/sync/path_check/scrub.h"
 #include "engine/sync/location/active_copy.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_update.h"
@@ -49,9 +51,6 @@ enum {
     POLLED_FILE_MS = 10,
     RENEW_MS = 86400000, /* between rounds that renew all watches */
     TELL_MS = 200,       /* delay, so that one notice covers many copies */
-    /* A command waits up to CHECK_STEPS times this long for a running check. */
-    CHECK_STEP_MS = 20,
-    CHECK_STEPS = 100,
     /* A deleted secondary copy is forgotten once its download is this old. */
     DELETED_S = 30 * 86400,
 
@@ -77,37 +76,30 @@ enum sweep_kind {
     SWEEP_ALL
 };
 
-struct location_sweep {
+struct path_sweep {
     enum sweep_kind kind;
     struct map *points;  /* SWEEP_MOUNT: mount points that came or went */
     struct map *changes; /* SWEEP_ROUND: copywatch_take_changes() */
     bool takes_polled;   /* SWEEP_ROUND: also rows without a watch */
 };
 
-struct location_batch {
-    struct location_monitor *places;
+struct path_batch {
+    struct path_monitor *places;
     struct profiledb *db;
     bool closes_files;
     size_t count;
-    struct location_probe probes[SWEEP_ROWS];
+    struct path_probe probes[SWEEP_ROWS];
     bool is_silent[SWEEP_ROWS]; /* its disk has not answered */
 };
 
-/* A pending location_look(), or with `on_seen` a location_when_seen(). */
-struct location_wait {
-    LIST_ENTRY(location_wait) link;
-    struct location_monitor *places;
-    struct profiledb *db;
-    struct location_probe probe;
-    struct timer *timer;
-    unsigned steps;
-    bool skips_files, probes_again;
-    location_look_cb on_look;
+/* A pending path_monitor_when_seen(). */
+struct sweep_waiter {
+    LIST_ENTRY(sweep_waiter) link;
     void (*on_seen)(void *arg);
     void *arg;
 };
 
-struct location_monitor {
+struct path_monitor {
     struct scrub *scrub;
     struct active_copy *standby;
     struct replaced *replaced;
@@ -115,10 +107,10 @@ struct location_monitor {
     struct mounts_watch *mounts;
     void (*on_mounts)(void *arg);
     void *arg;
-    LIST_HEAD(, location_wait) looks, waits;
+    LIST_HEAD(, sweep_waiter) waits;
 
     /* The running sweep, and the one that has been requested. */
-    struct location_sweep now, next;
+    struct path_sweep now, next;
     size_t cursor;
     struct map *directories; /* directory -> its rows seen by this sweep */
     bool is_working;
@@ -128,7 +120,7 @@ struct location_monitor {
     int64_t polled_due_ms, renew_due_ms;
     /* Result of take_changes(), owned by the worker until on_changes() runs. */
     struct map *changes;
-    struct map *unwatched; /* for location_take_unwatched(); or NULL */
+    struct map *unwatched; /* for path_monitor_take_unwatched(); or NULL */
     bool is_renewing;
     int64_t poll_ms;
     unsigned polls;
@@ -138,14 +130,9 @@ struct location_monitor {
     char *why; /* first reason for a missing copy since the last notice */
 };
 
-static struct location_monitor *places_of(const struct core *c)
-{
-    return *transfer_pool_places(c);
-}
-
 /* ---- Sweeps -------------------------------------------------------------- */
 
-static void ask_sweep(struct location_monitor *p, enum sweep_kind kind,
+static void ask_sweep(struct path_monitor *p, enum sweep_kind kind,
                       int64_t delay_ms)
 {
     p->next.kind = kind > p->next.kind ? kind : p->next.kind;
@@ -156,7 +143,7 @@ static void ask_sweep(struct location_monitor *p, enum sweep_kind kind,
 
 /* Count the row, and return how many rows of its directory this sweep has
  * counted before. */
-static size_t count_in_directory(struct location_monitor *p,
+static size_t count_in_directory(struct path_monitor *p,
                                  const struct index_row *row)
 {
     size_t *count = map_get_text(p->directories, row->directory);
@@ -168,8 +155,8 @@ static size_t count_in_directory(struct location_monitor *p,
     return (*count)++;
 }
 
-static bool is_below_mount(const struct location_monitor *p,
-                           const char *directory, bool or_above)
+static bool is_below_mount(const struct path_monitor *p, const char *directory,
+                           bool or_above)
 {
     const char *point;
     size_t cursor = 0;
@@ -186,7 +173,7 @@ static bool can_be_watched(const struct index_row *row)
     return row->state != INDEX_INCOMPLETE && !row->is_away;
 }
 
-static bool is_due(const struct location_sweep *s, const struct index_row *row)
+static bool is_due(const struct path_sweep *s, const struct index_row *row)
 {
     char *path;
     bool is_named;
@@ -209,7 +196,7 @@ static bool is_due(const struct location_sweep *s, const struct index_row *row)
 /* Whether the running sweep probes `row`. A path may reach a mount through a
  * symbolic link, so a mount sweep always probes the first row of each
  * directory. If that one is missing, apply() has all rows probed. */
-static bool is_swept(struct location_monitor *p, const struct index_row *row)
+static bool is_swept(struct path_monitor *p, const struct index_row *row)
 {
     size_t nth;
 
@@ -237,9 +224,9 @@ static bool is_swept(struct location_monitor *p, const struct index_row *row)
 /* Whether the disk of probe `i` does not respond. Each folder is pinged, since
  * it may be a mount point; consecutive single files of a directory share one
  * ping. */
-static bool is_silent(const struct location_batch *j, size_t i)
+static bool is_silent(const struct path_batch *j, size_t i)
 {
-    const struct location_probe *probe = &j->probes[i];
+    const struct path_probe *probe = &j->probes[i];
     char *path;
     bool is;
 
@@ -255,7 +242,7 @@ static bool is_silent(const struct location_batch *j, size_t i)
 
 static void sweep_work(void *arg)
 {
-    struct location_batch *j = arg;
+    struct path_batch *j = arg;
     const char *directory = ""; /* of the last single file */
     bool is_watched = false;
 
@@ -263,7 +250,7 @@ static void sweep_work(void *arg)
         filecache_close_idle(0);
     }
     for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
-        struct location_probe *probe = &j->probes[i];
+        struct path_probe *probe = &j->probes[i];
 
         j->is_silent[i] = is_silent(j, i);
         if (j->is_silent[i]) {
@@ -276,16 +263,16 @@ static void sweep_work(void *arg)
             }
             probe->watches = is_watched;
         }
-        location_probe_take(probe, j->db);
+        path_probe_take(probe, j->db);
     }
 }
 
 static void sweep_drop(void *arg)
 {
-    struct location_batch *j = arg;
+    struct path_batch *j = arg;
 
     for (size_t i = 0; i < j->count; i++) {
-        location_probe_close(&j->probes[i]);
+        path_probe_close(&j->probes[i]);
     }
     free(j);
 }
@@ -307,8 +294,7 @@ static bool is_worth_telling(const struct index_row *row)
             (row->state == INDEX_INCOMPLETE && !row->is_paused));
 }
 
-static void note_unwatched(struct location_monitor *p,
-                           const struct index_row *row)
+static void note_unwatched(struct path_monitor *p, const struct index_row *row)
 {
     if (row->is_original && row->is_directory && !row->is_watched) {
         p->unwatched = p->unwatched != NULL ? p->unwatched : map_new();
@@ -316,27 +302,26 @@ static void note_unwatched(struct location_monitor *p,
     }
 }
 
-struct map *location_take_unwatched(struct core *c)
+struct map *path_monitor_take_unwatched(struct core *c)
 {
-    struct map *taken = places_of(c)->unwatched;
+    struct map *taken = c->monitor->unwatched;
 
-    places_of(c)->unwatched = NULL;
+    c->monitor->unwatched = NULL;
     return taken;
 }
 
 /* Apply a probe's result. If a sampled row is back, the rows that the sample
  * skipped may be back too, so all away rows are probed. */
-static void apply(struct location_monitor *p,
-                  const struct location_probe *probe)
+static void apply(struct path_monitor *p, const struct path_probe *probe)
 {
-    struct index_row *row = location_probe_row(probe, p->core);
+    struct index_row *row = path_probe_row(probe, p->core);
     bool was_away = row != NULL && row->is_away;
     const bool was_seen = row != NULL && row->was_here;
 
     if (row == NULL) {
         return;
     }
-    if (!location_probe_apply(probe, p->core)) {
+    if (!path_probe_apply(probe, p->core)) {
         p->next.kind = SWEEP_ALL;
     }
     if (p->now.kind == SWEEP_ROUND) {
@@ -350,12 +335,12 @@ static void apply(struct location_monitor *p,
         transfer_pool_forget(p->core, row, 0);
         return;
     }
-    if (probe->state == PLACE_HERE) {
+    if (probe->facts.presence == PRESENCE_FOUND) {
         p->polled_files += row->files;
         row->was_here = true;
     }
-    if (was_away && probe->state == PLACE_HERE && !probe->has_changed &&
-        p->now.kind == SWEEP_SAMPLE) {
+    if (was_away && probe->facts.presence == PRESENCE_FOUND &&
+        !probe->facts.has_changed && p->now.kind == SWEEP_SAMPLE) {
         ask_sweep(p, SWEEP_AWAY, 0);
     } else if (!was_away && row->is_away) {
         if (p->why == NULL && is_worth_telling(row)) {
@@ -375,10 +360,9 @@ static void apply(struct location_monitor *p,
 }
 
 /* The disk did not respond: have the next round probe the row again. */
-static void postpone(struct location_monitor *p,
-                     const struct location_probe *probe)
+static void postpone(struct path_monitor *p, const struct path_probe *probe)
 {
-    struct index_row *row = location_probe_row(probe, p->core);
+    struct index_row *row = path_probe_row(probe, p->core);
 
     if (row != NULL) {
         row->is_quiet = row->is_polled = false;
@@ -387,8 +371,8 @@ static void postpone(struct location_monitor *p,
 
 static void sweep_done(void *arg)
 {
-    struct location_batch *j = arg;
-    struct location_monitor *p = j->places;
+    struct path_batch *j = arg;
+    struct path_monitor *p = j->places;
 
     for (size_t i = 0; i < j->count; i++) {
         if (j->is_silent[i]) {
@@ -404,9 +388,9 @@ static void sweep_done(void *arg)
 
 /* Submit the sweep's next batch of probes. Returns false if no rows are
  * left. */
-static bool submit_rows(struct location_monitor *p)
+static bool submit_rows(struct path_monitor *p)
 {
-    struct location_batch *j = mem_calloc(1, sizeof *j);
+    struct path_batch *j = mem_calloc(1, sizeof *j);
     const struct index_row *row;
     unsigned folders = 0;
 
@@ -416,9 +400,9 @@ static bool submit_rows(struct location_monitor *p)
     while (j->count < SWEEP_ROWS && folders < SWEEP_FOLDERS &&
            (row = index_next_copy(p->core->index, NULL, &p->cursor)) != NULL) {
         if (is_swept(p, row)) {
-            struct location_probe *probe = &j->probes[j->count++];
+            struct path_probe *probe = &j->probes[j->count++];
 
-            location_probe_init(probe, row);
+            path_probe_init(probe, row);
             probe->looks_inside =
                 p->now.kind >= SWEEP_ROUND && row->is_directory;
             probe->notes_mounts =
@@ -442,30 +426,21 @@ static bool submit_rows(struct location_monitor *p)
     return true;
 }
 
-static void wait_free(struct location_wait *w)
-{
-    LIST_REMOVE(w, link);
-    location_probe_close(&w->probe);
-    timer_free(w->timer);
-    free(w);
-}
-
-static void end_waits(struct location_monitor *p)
+static void end_waits(struct path_monitor *p)
 {
     while (!LIST_EMPTY(&p->waits)) {
-        struct location_wait *w = LIST_FIRST(&p->waits);
-        void (*on_seen)(void *arg) = w->on_seen;
-        void *arg = w->arg;
+        struct sweep_waiter *w = LIST_FIRST(&p->waits);
 
-        wait_free(w);
-        on_seen(arg);
+        LIST_REMOVE(w, link);
+        w->on_seen(w->arg);
+        free(w);
     }
 }
 
 /* Schedule the next round. The first one comes late, so that a short-lived
  * process needs no inotify instance. So does the round after an inotify
  * overflow, whose cause may persist. */
-static void plan_round(struct location_monitor *p)
+static void plan_round(struct path_monitor *p)
 {
     const int64_t files = (int64_t)p->polled_files;
     const int64_t pause_ms = POLLED_MS + POLLED_FILE_MS * files;
@@ -479,7 +454,7 @@ static void plan_round(struct location_monitor *p)
     timer_start(p->round, is_late ? pause_ms : ROUND_MS + files);
 }
 
-static void end_sweep(struct location_monitor *p)
+static void end_sweep(struct path_monitor *p)
 {
     if (p->polled_files > 0 && p->now.kind == SWEEP_SAMPLE) {
         timer_start(p->poll, p->poll_ms + (int64_t)(p->polled_files / 4));
@@ -494,14 +469,14 @@ static void end_sweep(struct location_monitor *p)
     map_free(p->directories, free);
     map_free(p->now.points, free);
     p->directories = NULL;
-    p->now = (struct location_sweep){0};
+    p->now = (struct path_sweep){0};
     if (p->next.kind != SWEEP_NONE) {
         timer_start(p->step, p->next.kind == SWEEP_ALL ? POLL_MS : 0);
     }
     end_waits(p);
 }
 
-static void begin_sweep(struct location_monitor *p, struct location_sweep sweep)
+static void begin_sweep(struct path_monitor *p, struct path_sweep sweep)
 {
     p->now = sweep;
     p->cursor = p->polled_files = 0;
@@ -510,7 +485,7 @@ static void begin_sweep(struct location_monitor *p, struct location_sweep sweep)
 
 static void on_step(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     if (p->core->is_stopping) {
         end_waits(p);
@@ -518,7 +493,7 @@ static void on_step(void *arg)
     }
     if (p->now.kind == SWEEP_NONE) {
         begin_sweep(p, p->next);
-        p->next = (struct location_sweep){0};
+        p->next = (struct path_sweep){0};
     }
     if (transfer_pool_is_busy(p->core)) {
         timer_start(p->step, SWEEP_PAUSE_MS);
@@ -527,10 +502,10 @@ static void on_step(void *arg)
     }
 }
 
-void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+void path_monitor_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
-    struct location_monitor *p = places_of(c);
-    struct location_wait *w;
+    struct path_monitor *p = c->monitor;
+    struct sweep_waiter *w;
 
     if (p->now.kind < SWEEP_MOUNT && p->next.kind < SWEEP_MOUNT) {
         cb(arg);
@@ -545,7 +520,7 @@ void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 
 static void take_changes(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     if (p->is_renewing) {
         copywatch_reset();
@@ -555,7 +530,7 @@ static void take_changes(void *arg)
 
 static void on_changes(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     if (p->is_renewing) {
         map_free(p->changes, NULL);
@@ -572,7 +547,7 @@ static void on_changes(void *arg)
  * as intact long after it was changed. */
 static void on_round(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
     const int64_t now = loop_now_ms(p->core->loop);
 
     if (p->now.kind != SWEEP_NONE || p->next.kind != SWEEP_NONE) {
@@ -581,9 +556,9 @@ static void on_round(void *arg)
     }
     p->is_renewing = now >= p->renew_due_ms;
     p->renew_due_ms = p->is_renewing ? now + RENEW_MS : p->renew_due_ms;
-    begin_sweep(
-        p, (struct location_sweep){.kind = SWEEP_ROUND,
-                                   .takes_polled = now >= p->polled_due_ms});
+    begin_sweep(p,
+                (struct path_sweep){.kind = SWEEP_ROUND,
+                                    .takes_polled = now >= p->polled_due_ms});
     p->is_working = true;
     disk_submit(p->core->port, &(struct disk_job){.work = take_changes,
                                                   .done = on_changes,
@@ -593,7 +568,7 @@ static void on_round(void *arg)
 
 static void on_mount(void *arg, const char *point)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     if (p->next.points == NULL) {
         p->next.points = map_new();
@@ -614,7 +589,7 @@ static void on_mount(void *arg, const char *point)
 /* Away rows are polled, because moving a directory back causes no event. */
 static void on_poll(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     p->polls++;
     p->poll_ms =
@@ -626,7 +601,7 @@ static void on_poll(void *arg)
     }
 }
 
-static void tell(struct location_monitor *p, const struct index_row *first,
+static void tell(struct path_monitor *p, const struct index_row *first,
                  unsigned count)
 {
     char *missing = place_missing_text(first->directory, first->file_name);
@@ -663,7 +638,7 @@ static void tell(struct location_monitor *p, const struct index_row *first,
 
 static void on_tell(void *arg)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
     const struct index_row *first = NULL;
     struct index_row *row;
     size_t cursor = 0;
@@ -689,7 +664,7 @@ static void on_tell(void *arg)
 
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
-    struct location_monitor *p = arg;
+    struct path_monitor *p = arg;
 
     if (!is_removed && row->is_away && !row->is_away_told &&
         !timer_is_running(p->tell)) {
@@ -697,164 +672,23 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
     }
 }
 
-/* ---- One row ------------------------------------------------------------- */
-
-static void end_look(struct location_wait *w, enum place_state state,
-                     const char *why)
+bool path_monitor_is_judging(struct core *c)
 {
-    w->on_look(w->arg, state, why);
-    wait_free(w);
-}
-
-/* Report the result of a location_look(). A folder with only directories left
- * cannot be opened, but counts as PLACE_PARTLY, not as missing. */
-static void judge(struct location_wait *w, struct index_row *row)
-{
-    struct transfer *t = row->transfer;
-    bool is_lost = t != NULL && transfer_is_lost(t);
-    bool lacks_files = is_lost ? transfer_is_emptied(t) : w->probe.lacks_files;
-    char *why = is_lost ? mem_strdup(transfer_reason(t)) : NULL;
-
-    if (t != NULL && !w->skips_files) {
-        transfer_set_lacking(t, lacks_files);
-    }
-    end_look(w,
-             lacks_files && (is_lost || !row->is_original) ? PLACE_PARTLY
-             : is_lost                                     ? PLACE_MISSING
-                                                           : PLACE_HERE,
-             why);
-    free(why);
-}
-
-static void submit_look(struct location_wait *w, const struct index_row *row);
-
-/* Wait for the transfer to open and check the copy. Opening does not report a
- * missing file that is empty or was already known to be missing, so a folder is
- * probed once more when it is open. */
-static void on_look_step(void *arg)
-{
-    struct location_wait *w = arg;
-    struct index_row *row = location_probe_row(&w->probe, w->places->core);
-    const struct transfer *t = row != NULL ? row->transfer : NULL;
-
-    if (row == NULL) {
-        end_look(w, PLACE_HERE, NULL);
-    } else if (w->probes_again) {
-        submit_look(w, row);
-    } else if (t != NULL &&
-               (transfer_is_opening(t) ||
-                (transfer_is_being_looked_at(t) && w->steps++ < CHECK_STEPS))) {
-        timer_start(w->timer, CHECK_STEP_MS);
-    } else if (t != NULL && row->is_directory && w->probe.staging == NULL &&
-               w->probe.content == NULL && transfer_content(t) != NULL &&
-               !transfer_is_lost(t)) {
-        submit_look(w, row);
-    } else {
-        judge(w, row);
-    }
-}
-
-static void look_work(void *arg)
-{
-    struct location_wait *w = arg;
-
-    location_probe_take(&w->probe, w->db);
-}
-
-/* A busy transfer cannot take a probe's word that its files are gone. The row
- * would then still say that they are there. */
-static bool has_missed_loss(const struct location_wait *w,
-                            const struct index_row *row)
-{
-    if (w->probe.state == PLACE_HERE || row == NULL || row->is_away) {
-        return false;
-    }
-    return row->transfer != NULL && row->state != INDEX_INCOMPLETE &&
-           !row->is_original && !transfer_is_going(row->transfer);
-}
-
-static void look_done(void *arg)
-{
-    struct location_wait *w = arg;
-    struct core *c = w->places->core;
-    struct index_row *row = location_probe_row(&w->probe, c);
-
-    (void)location_probe_apply(&w->probe, c);
-    w->probes_again = has_missed_loss(w, row) && w->steps++ < CHECK_STEPS;
-    if (w->probes_again) {
-        timer_start(w->timer, CHECK_STEP_MS);
-    } else if (w->probe.state != PLACE_HERE) {
-        end_look(w, w->probe.state, w->probe.why);
-    } else if (row != NULL && (row->is_directory || row->transfer != NULL ||
-                               transfer_must_wait(c, row))) {
-        transfer_when_open(c, row, on_look_step, w);
-    } else {
-        on_look_step(w);
-    }
-}
-
-static void submit_look(struct location_wait *w, const struct index_row *row)
-{
-    location_probe_close(&w->probe);
-    location_probe_init(&w->probe, row);
-    w->probe.looks_inside = !w->skips_files;
-    disk_submit(w->places->core->port,
-                &(struct disk_job){.work = look_work,
-                                   .done = look_done,
-                                   .arg = w,
-                                   .class = DISK_NORMAL});
-}
-
-void location_look_if(struct core *c, struct index_row *row, bool looks_inside,
-                      location_look_cb cb, void *arg)
-{
-    struct location_wait *w = mem_calloc(1, sizeof *w);
-
-    w->places = places_of(c);
-    w->db = profile_db(c->profile);
-    w->timer = timer_new(c->loop, on_look_step, w);
-    w->skips_files = !looks_inside;
-    w->on_look = cb;
-    w->arg = arg;
-    LIST_INSERT_HEAD(&w->places->looks, w, link);
-    submit_look(w, row);
-}
-
-void location_look(struct core *c, struct index_row *row, location_look_cb cb,
-                   void *arg)
-{
-    location_look_if(c, row, true, cb, arg);
-}
-
-size_t location_count_looks(struct core *c, location_look_cb cb)
-{
-    const struct location_wait *w;
-    size_t count = 0;
-
-    LIST_FOREACH(w, &places_of(c)->looks, link)
-    {
-        count += w->on_look == cb;
-    }
-    return count;
-}
-
-bool location_is_judging(struct core *c)
-{
-    return replaced_is_busy(places_of(c)->replaced);
+    return replaced_is_busy(c->monitor->replaced);
 }
 
 /* ---- Life ---------------------------------------------------------------- */
 
-void location_note_listing(struct core *c, const char *name)
+void path_monitor_note_listing(struct core *c, const char *name)
 {
-    if (places_of(c) != NULL) {
-        active_copy_note(places_of(c)->standby, name);
+    if (c->monitor != NULL) {
+        active_copy_note(c->monitor->standby, name);
     }
 }
 
-void location_refresh(struct core *c)
+void path_monitor_refresh(struct core *c)
 {
-    struct location_monitor *p = places_of(c);
+    struct path_monitor *p = c->monitor;
 
     if (p->next.points == NULL) {
         p->next.points = map_new();
@@ -862,20 +696,20 @@ void location_refresh(struct core *c)
     ask_sweep(p, SWEEP_MOUNT, 0);
 }
 
-void location_observe(struct core *c, void (*cb)(void *arg), void *arg)
+void path_monitor_observe(struct core *c, void (*cb)(void *arg), void *arg)
 {
-    places_of(c)->on_mounts = cb;
-    places_of(c)->arg = arg;
+    c->monitor->on_mounts = cb;
+    c->monitor->arg = arg;
 }
 
-struct location_monitor *location_monitor_open(struct core *c,
-                                               unsigned check_days)
+struct path_monitor *path_monitor_open(struct core *c, unsigned check_days)
 {
-    struct location_monitor *p = mem_calloc(1, sizeof *p);
+    struct path_monitor *p = mem_calloc(1, sizeof *p);
     struct index_row *row;
     size_t cursor = 0;
 
-    *transfer_pool_places(c) = p;
+    c->monitor = p;
+    path_look_open(c);
     p->core = c;
     transfer_update_open(c);
     p->scrub = scrub_open(c, check_days);
@@ -898,14 +732,12 @@ struct location_monitor *location_monitor_open(struct core *c,
     return p;
 }
 
-void location_monitor_close(struct location_monitor *p)
+void path_monitor_close(struct path_monitor *p)
 {
     if (p == NULL) {
         return;
     }
-    while (!LIST_EMPTY(&p->looks)) {
-        end_look(LIST_FIRST(&p->looks), PLACE_HERE, NULL);
-    }
+    path_look_close(p->core);
     end_waits(p);
     index_unobserve(p->core->index, p);
     scrub_close(p->scrub);
@@ -923,6 +755,7 @@ void location_monitor_close(struct location_monitor *p)
     map_free(p->changes, NULL);
     map_free(p->unwatched, NULL);
     copywatch_reset();
+    p->core->monitor = NULL;
     free(p->why);
     free(p);
 }

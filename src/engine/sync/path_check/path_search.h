@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_search: looks below a rule's directory for a copy that the user has
+/* path_search: looks below a rule's directory for a copy that the user has
  * moved or copied there, and compares it with the copy at the old place. It
  * changes nothing; follow_moved.h acts on the result. */
-#ifndef P2P_ENGINE_FOLLOW_SEARCH_H
-#define P2P_ENGINE_FOLLOW_SEARCH_H
+#ifndef P2P_ENGINE_PATH_SEARCH_H
+#define P2P_ENGINE_PATH_SEARCH_H
 
 #include "engine/local/index/indexrow.h"
 
 struct profiledb;
 
-struct follow_search {
+struct path_search {
     struct index_key key;   /* of the old copy */
     char *directory, *name; /* its path */
     char *staging; /* an unfinished first download has only this name */
@@ -23,12 +23,12 @@ struct follow_search {
     bool is_kept_unknown; /* the list of kept files could not be read */
 };
 
-void follow_search_init(struct follow_search *s, const struct index_row *row);
-void follow_search_close(struct follow_search *s);
+void path_search_init(struct path_search *s, const struct index_row *row);
+void path_search_close(struct path_search *s);
 
 /* Search below `top`. With `adopts`, anything of the copy's name counts as a
  * copy. Blocks. */
-void follow_search_run(struct follow_search *s, struct profiledb *db,
-                       const char *top, bool adopts);
+void path_search_run(struct path_search *s, struct profiledb *db,
+                     const char *top, bool adopts);
 
-#endif /* P2P_ENGINE_FOLLOW_SEARCH_H */
+#endif /* P2P_ENGINE_PATH_SEARCH_H */

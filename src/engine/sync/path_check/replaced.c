@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/replaced.h"
+#include "engine/sync/path_check/replaced.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/scrub.h"
+#include "engine/sync/path_check/scrub.h"
 
 #include <stdlib.h>
 #include <string.h>

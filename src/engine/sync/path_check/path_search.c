@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_search.h"
+#include "engine/sync/path_check/path_search.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -38,9 +38,9 @@ struct census {
     bool has_content; /* a sample has the published content */
 };
 
-void follow_search_init(struct follow_search *s, const struct index_row *row)
+void path_search_init(struct path_search *s, const struct index_row *row)
 {
-    *s = (struct follow_search){
+    *s = (struct path_search){
         .key = row->key,
         .directory = mem_strdup(row->directory),
         .name = mem_strdup(row->file_name),
@@ -50,7 +50,7 @@ void follow_search_init(struct follow_search *s, const struct index_row *row)
             row->is_away && row->is_unmounted && row->state == INDEX_COMPLETE};
 }
 
-void follow_search_close(struct follow_search *s)
+void path_search_close(struct path_search *s)
 {
     free(s->directory);
     free(s->name);
@@ -78,7 +78,7 @@ static bool has_content(int dir, const char *path, uint64_t size,
                             &(struct storage_stamp){0}) == PLANFILE_FITS;
 }
 
-static void count_file(const struct follow_search *s, struct places at,
+static void count_file(const struct path_search *s, struct places at,
                        const struct planfile *f, struct census *n)
 {
     struct stat status;
@@ -97,7 +97,7 @@ static void count_file(const struct follow_search *s, struct places at,
 
 /* A copy has the item's mark, or else most of its files. A marked folder
  * without any of them is only what a move has left behind. */
-static bool is_copy(struct follow_search *s, const struct item_record *old,
+static bool is_copy(struct path_search *s, const struct item_record *old,
                     struct places at)
 {
     struct xattr_tag mark;
@@ -138,7 +138,7 @@ static bool lacks_kept_file(struct places at, const char *path,
            has_content(at.old, path, (uint64_t)old.st_size, f->root);
 }
 
-static void compare_kept(struct follow_search *s, struct profiledb *db,
+static void compare_kept(struct path_search *s, struct profiledb *db,
                          struct places at)
 {
     struct map *list = map_new();
@@ -166,7 +166,7 @@ static int open_directory(const char *path)
 }
 
 /* Whether `directory` has the copy, or its unfinished download. */
-static bool examine(struct follow_search *s, struct profiledb *db,
+static bool examine(struct path_search *s, struct profiledb *db,
                     const char *directory, bool adopts)
 {
     const struct places at = {.old = open_directory(s->directory),
@@ -192,8 +192,8 @@ static bool examine(struct follow_search *s, struct profiledb *db,
 
 /* A served file may be in a subdirectory, so each suffix of the old directory's
  * path is tried below the rule's directory, the longest first. */
-void follow_search_run(struct follow_search *s, struct profiledb *db,
-                       const char *top, bool adopts)
+void path_search_run(struct path_search *s, struct profiledb *db,
+                     const char *top, bool adopts)
 {
     if (!diskping_answers(top, DISKPING_SPIN_UP)) {
         return;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/dedup_access.h"
+#include "engine/sync/transfer/dedup_access.h"
 
 #include <string.h>
 

@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: MIT */
+/* Key in the table "follows":
+ *
+ *   "seen PATH"   the directory that --once last found at PATH: its birth time
+ *                 and real path, and when it replaced another one (pack.h)
+ */
+#include "config.h"
+
+#include "engine/sync/path_check/path_survey.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/path_check/path_directory.h"
+#include "engine/sync/path_check/path_root.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+struct known_directory {
+    struct path_directory facts;
+    bool is_item; /* it is the folder of a copy */
+    char path[];
+};
+
+struct path_survey {
+    char *root;
+    struct known_directory *own; /* the entry of `root`, after the scan */
+    struct map *known;           /* path -> struct known_directory */
+    struct map *files;           /* a set of paths that exist */
+};
+
+struct path_survey *path_survey_new(const char *root)
+{
+    const struct path_survey s = {
+        .root = mem_strdup(root), .known = map_new(), .files = map_new()};
+
+    return mem_dup(&s, sizeof s);
+}
+
+void path_survey_free(struct path_survey *s)
+{
+    if (s != NULL) {
+        map_free(s->known, free);
+        map_free(s->files, NULL);
+        free(s->root);
+        free(s);
+    }
+}
+
+static struct known_directory *add(struct path_survey *s, const char *path)
+{
+    struct known_directory *k = map_get_text(s->known, path);
+
+    if (k == NULL) {
+        k = mem_calloc(1, sizeof *k + strlen(path) + 1);
+        memcpy(k->path, path, strlen(path) + 1);
+        (void)map_put_text(s->known, path, k);
+    }
+    return k;
+}
+
+/* The copy's own folder, or the directory of a single file; free(). */
+static char *directory_of(const struct index_row *row)
+{
+    return row->is_directory ? mem_join(row->directory, row->file_name)
+                             : mem_strdup(row->directory);
+}
+
+void path_survey_add_copy(struct path_survey *s, const struct index_row *row)
+{
+    char *path = directory_of(row);
+
+    add(s, path)->is_item |= row->is_directory && !row->is_original;
+    free(path);
+}
+
+void path_survey_add_directory(struct path_survey *s, const char *path)
+{
+    (void)add(s, path);
+}
+
+/* ---- On a worker --------------------------------------------------------- */
+
+/* Returns the part of `path` that leads to `root`, or NULL; free(). Paths in
+ * the set `tried` are skipped, and new ones are added to it. */
+static char *find_alias(const char *path, const char *root, struct map *tried)
+{
+    char *alias = mem_strdup(path);
+
+    while (alias[0] != '\0' && map_put_text(tried, alias, tried) == NULL) {
+        if (place_is_same(alias, root)) {
+            return alias;
+        }
+        *strrchr(alias, '/') = '\0';
+    }
+    free(alias);
+    return NULL;
+}
+
+/* Copies are found by the text of their paths, and a script may reach its
+ * directory through a symbolic link. */
+static void respell_root(struct path_survey *s)
+{
+    const struct known_directory *k;
+    struct map *tried;
+    char *alias = NULL;
+
+    for (size_t at = 0; (k = map_next(s->known, &at, NULL, NULL)) != NULL;) {
+        if (mounts_is_below(k->path, s->root)) {
+            return;
+        }
+    }
+    tried = map_new();
+    for (size_t at = 0;
+         alias == NULL && (k = map_next(s->known, &at, NULL, NULL)) != NULL;) {
+        alias = find_alias(k->path, s->root, tried);
+    }
+    map_free(tried, NULL);
+    if (alias != NULL) {
+        free(s->root);
+        s->root = alias;
+    }
+}
+
+/* When the directory `real` replaced the one stored under `key`, or 0. */
+static int64_t find_swap_ns(struct profiledb *db, const char *key,
+                            const char *real, int64_t birth_ns)
+{
+    uint8_t *value = NULL;
+    size_t size = 0;
+    int64_t ns = 0;
+
+    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &value, &size) ==
+        0) {
+        struct unpack u = {.at = value, .left = size};
+        const bool has_same_birth = unpack_number(&u) == (uint64_t)birth_ns;
+        const bool has_same_path = text_equal(unpack_text(&u), real);
+
+        ns = has_same_birth && has_same_path ? (int64_t)unpack_number(&u)
+                                             : clock_wall_ms() * 1000000;
+    }
+    free(value);
+    return ns;
+}
+
+/* A changed link or a rename can put an older directory at the path. It counts
+ * as created when it was first seen there. */
+static void note_swap(struct known_directory *root, struct profiledb *db)
+{
+    char *key = mem_printf("seen %s", root->path);
+    char *real = realpath(root->path, NULL);
+
+    if (real == NULL) {
+        profiledb_delete(db, PROFILEDB_FOLLOWS, key, strlen(key));
+    } else {
+        const int64_t birth_ns = mounts_birth_ns(AT_FDCWD, real);
+        const int64_t swap_ns = find_swap_ns(db, key, real, birth_ns);
+        struct buf value;
+
+        buf_init(&value, PACK_MAX);
+        pack_number(&value, (uint64_t)birth_ns);
+        pack_text(&value, real);
+        pack_number(&value, (uint64_t)swap_ns);
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), buf_head(&value),
+                      buf_length(&value));
+        buf_close(&value);
+        root->facts.created_ns = MAX(root->facts.created_ns, swap_ns);
+    }
+    free(real);
+    free(key);
+}
+
+void path_survey_run(struct path_survey *s, struct profiledb *db)
+{
+    struct known_directory *k;
+
+    respell_root(s);
+    s->own = add(s, s->root);
+    if (path_root_check_disk(db, s->root, &(struct err){0}) < 0) {
+        return;
+    }
+    for (size_t at = 0; (k = map_next(s->known, &at, NULL, NULL)) != NULL;) {
+        if (mounts_is_below(k->path, s->root)) {
+            k->facts = path_directory_examine(k->path, k->is_item);
+        }
+    }
+    note_swap(s->own, db);
+}
+
+void path_survey_find_file(struct path_survey *s, const char *path)
+{
+    struct stat st;
+
+    if (!mounts_is_below(path, s->root)) {
+        return;
+    }
+    if (lstat(path, &st) == 0 || (errno != ENOENT && errno != ENOTDIR)) {
+        path_survey_add_file(s, path);
+    }
+}
+
+/* ---- On the loop --------------------------------------------------------- */
+
+const char *path_survey_root(const struct path_survey *s)
+{
+    return s->root;
+}
+
+void path_survey_add_file(struct path_survey *s, const char *path)
+{
+    (void)map_put_text(s->files, path, s);
+}
+
+static enum path_verdict judge(const struct known_directory *k, int64_t ns)
+{
+    struct path_evidence facts = {.presence = PRESENCE_MISSING,
+                                  .arrival_ns = ns};
+
+    if (k != NULL) {
+        facts.directory = k->facts;
+    }
+    return path_verdict(&facts);
+}
+
+enum path_verdict path_survey_judge_file(const struct path_survey *s,
+                                         const char *path, int64_t ns)
+{
+    return map_get_text(s->files, path) != NULL ? PATH_HERE : judge(s->own, ns);
+}
+
+enum path_verdict path_survey_judge(const struct path_survey *s,
+                                    const struct index_row *row, bool or_inner)
+{
+    char *path = directory_of(row);
+    const int64_t ns = path_directory_arrival_ns(row);
+    enum path_verdict verdict =
+        judge(mounts_is_below(path, s->root) ? s->own : NULL, ns);
+
+    if (or_inner && !path_verdict_is_lost(verdict)) {
+        verdict = judge(map_get_text(s->known, path), ns);
+    }
+    free(path);
+    return verdict;
+}

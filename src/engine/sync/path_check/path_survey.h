@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: MIT */
+/* path_survey: the state of the directories of many copies when a `follow`
+ * command begins, before its downloads can create any of them again. It tells a
+ * file that the user has deleted from one whose whole directory is gone. */
+#ifndef P2P_ENGINE_PATH_SURVEY_H
+#define P2P_ENGINE_PATH_SURVEY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/sync/path_check/path_verdict.h"
+
+struct index_row;
+struct path_survey;
+struct profiledb;
+
+/* `root` is the rule's directory. */
+struct path_survey *path_survey_new(const char *root);
+void path_survey_free(struct path_survey *s); /* NULL is allowed */
+
+/* Name what path_survey_run() is to examine: the location of a copy, or the
+ * directory of a stored rule. Either may lie anywhere. */
+void path_survey_add_copy(struct path_survey *s, const struct index_row *row);
+void path_survey_add_directory(struct path_survey *s, const char *path);
+
+/* Blocks. Nothing counts as gone while the root's disk is missing. */
+void path_survey_run(struct path_survey *s, struct profiledb *db);
+
+/* ---- After the run ---- */
+
+/* The root, in the spelling that existing copies have for it. */
+const char *path_survey_root(const struct path_survey *s);
+
+/* Note whether a file that has no row lies at `path`. The first looks, and so
+ * blocks; the second knows that it does. */
+void path_survey_find_file(struct path_survey *s, const char *path);
+void path_survey_add_file(struct path_survey *s, const char *path);
+
+/* The verdict on such a file, which was there at `ns`, a time since 1970. */
+enum path_verdict path_survey_judge_file(const struct path_survey *s,
+                                         const char *path, int64_t ns);
+
+/* The verdict on the missing copy `row`. With `or_inner` its own folder, or the
+ * subdirectory that held its single file, counts as well as the root. */
+enum path_verdict path_survey_judge(const struct path_survey *s,
+                                    const struct index_row *row, bool or_inner);
+
+#endif /* P2P_ENGINE_PATH_SURVEY_H */
