@@ -16,7 +16,6 @@
 #include "lib/sample.h"
 #include "net/loop.h"
 #include "util/err.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -41,7 +40,6 @@ static int admit_over_obstacle(bool logs_out)
     struct manifest *m = sample_single("a", 1, CLUB_PIECE);
     char *top = sample_directory();
     struct follows all = {.core = &lab.core,
-                          .ordered = map_new(),
                           .soon = timer_new(lab.core.loop, ignore_timer, NULL)};
     struct follow_rule *r;
     struct follow_item *i;
@@ -53,20 +51,19 @@ static int admit_over_obstacle(bool logs_out)
                         NULL, NULL);
     r->directory = mem_strdup(top);
     i = follow_rule_item(r, l.by, l.name, true);
-    map_put(all.ordered, i->ticket, INDEX_HASH, i);
     sample_write(top, "a", 2);
 
-    follow_admit_follower.admit(
-        &all, &(struct pending_request){.directory = top, .ticket = i->ticket},
-        &l, m, on_admitted, &code);
+    follow_admit_follower.admit(i,
+                                &(struct pending_admission){.listing = &l,
+                                                            .manifest = m,
+                                                            .directory = top},
+                                on_admitted, &code);
     the_club.is_forgotten = logs_out;
     itemlab_settle();
 
-    map_remove(all.ordered, i->ticket, INDEX_HASH);
     follow_rule_free(r);
     follow_waits_close(&all.waits);
     timer_free(all.soon);
-    map_free(all.ordered, NULL);
     sample_remove(top);
     manifest_free(m);
     return code;

@@ -129,6 +129,14 @@ static bool must_wait(struct copylocks *all, struct copylock *share,
     return share != NULL || holder != NULL;
 }
 
+bool copylocks_is_blocked(const struct copylocks *all,
+                          const uint8_t copy[INDEX_HASH], unsigned scope)
+{
+    return find_share(all, copy, scope) != NULL ||
+           copylocks_holder(all, copy, scope) != NULL ||
+           copylocks_is_wanted(all, copy, scope);
+}
+
 bool copylocks_may_write(struct copylocks *all, const uint8_t copy[INDEX_HASH],
                          unsigned scope, uint64_t request)
 {

@@ -130,8 +130,12 @@ const struct copylock *copylocks_find_writer(struct copylocks *all,
 
 /* ---- For transfers and orders -------------------------------------------- */
 
-/* Whether neither a share nor a request for `scope` is in the way. If one is,
- * the command `request` (0: none) is told what it waits for. */
+/* Whether a share or a request for `scope` is in the way. */
+bool copylocks_is_blocked(const struct copylocks *all,
+                          const uint8_t copy[INDEX_HASH], unsigned scope);
+
+/* The opposite, for a writer that is about to begin. If it must wait, the
+ * command `request` (0: none) is told what for. */
 bool copylocks_may_write(struct copylocks *all, const uint8_t copy[INDEX_HASH],
                          unsigned scope, uint64_t request);
 

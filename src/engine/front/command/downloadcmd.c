@@ -75,8 +75,11 @@ static char *read_wish(struct core *c, const struct command *command,
         .only = command->only,
         .filter = read_filter(command),
         .keep = pending_keep_choice(command),
-        .is_usual = command->path == NULL ||
-                    command_has(command, COMMAND_OPTION_USUAL_PLACE),
+        .source = SOURCE_GET,
+        .target = command->path == NULL ||
+                          command_has(command, COMMAND_OPTION_USUAL_PLACE)
+                      ? TARGET_ANYWHERE
+                      : TARGET_NAMED,
         .is_of_script = !core_is_of_screen(c, command->request),
         .is_interactive = core_is_of_screen(c, command->request) ||
                           command_has(command, COMMAND_OPTION_BY_HAND),
@@ -202,7 +205,7 @@ static unsigned enqueue_all(struct core *c, struct command *command,
 
         if (repeated != NULL) {
             pending_control_resume(repeated);
-        } else if ((f == NULL || pending_enqueue(c, &w, f, &e) < 0) &&
+        } else if ((f == NULL || pending_enqueue(c, &w, f, &e) == NULL) &&
                    refused++ == 0) {
             *first = e;
         }

@@ -202,8 +202,8 @@ static int order(struct websource *s)
         .directory = older != NULL ? older->directory : c->download_dir,
         .file_name = older != NULL ? older->file_name : NULL,
         .only = *s->path != '\0' ? s->path : NULL,
-        .is_for_link = true,
-        .is_usual = true};
+        .source = SOURCE_LINK,
+        .target = TARGET_ANYWHERE};
 
     if (s->is_local_only) {
         return P2P_ENOENT;

@@ -46,7 +46,7 @@ struct admission {
     struct bitfield *excluded;        /* or NULL */
     struct follow_place place;
     char author[CARD_ID_SIZE];
-    uint8_t ticket[INDEX_HASH];
+    struct follow_item *item; /* NULL once its request has ended */
     bool is_update, needs_known;
     uint64_t cost;
     struct err err;
@@ -58,6 +58,9 @@ static void admission_free(void *arg)
 {
     struct admission *a = arg;
 
+    if (a->item != NULL) {
+        a->item->admitted_item = NULL;
+    }
     manifest_free(a->manifest);
     manifest_free(a->base);
     bitfield_free(a->excluded);
@@ -162,7 +165,7 @@ static void submit_admission(struct admission *a);
 static void admission_done(void *arg)
 {
     struct admission *a = arg;
-    struct follow_item *i = map_get(a->all->ordered, a->ticket, INDEX_HASH);
+    struct follow_item *i = a->item;
 
     if (a->place.aside != NULL && !a->all->core->is_stopping) {
         note_aside(a->all->core, &a->place);
@@ -279,41 +282,36 @@ static bool is_other_path(const struct follow_rule *r,
     return is;
 }
 
-static void admit(void *follows, const struct pending_request *w,
-                  const struct listing *l, const struct manifest *m,
+static void admit(void *item, const struct pending_admission *w,
                   pending_admitted_cb cb, void *arg)
 {
-    struct follows *all = follows;
+    struct follow_item *i = item;
+    struct follows *all = i->rule->all;
     struct core *c = all->core;
-    struct follow_item *i = map_get(all->ordered, w->ticket, INDEX_HASH);
+    const struct listing *l = w->listing;
+    const struct manifest *m = w->manifest;
     struct index_row *main_copy = follow_examine_main_copy(c->index, l);
-    struct index_row *held = i != NULL && i->rule->is_confined
-                                 ? follow_once_copy(i->rule, l)
-                                 : main_copy;
+    struct index_row *held =
+        i->rule->is_confined ? follow_once_copy(i->rule, l) : main_copy;
     const struct choice_sum excluded = selection_sum_excluded(w->filter, m);
     struct admission *a;
 
-    if (i != NULL) {
-        word_check_add_item(i->rule->check, m);
-        follow_rule_count_excluded(i, excluded.files, excluded.bytes);
-        i->is_skipped =
-            selects_nothing(i->rule->is_once ? i->rule->words : w->filter, m) &&
-            (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
-        i->is_skipped |=
-            !follow_subtree_admits(i->rule->subtree, c, i->rule->group, m);
-    }
-    if (i != NULL && i->is_skipped) {
+    word_check_add_item(i->rule->check, m);
+    follow_rule_count_excluded(i, excluded.files, excluded.bytes);
+    i->is_skipped =
+        selects_nothing(i->rule->is_once ? i->rule->words : w->filter, m) &&
+        (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
+    i->is_skipped |=
+        !follow_subtree_admits(i->rule->subtree, c, i->rule->group, m);
+    if (i->is_skipped) {
         i->state = FOLLOW_DONE;
-        i = NULL;
+        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
+        return;
     }
-    /* `w->takes_hidden` is set if the user has already accepted hidden files
-     * for the copy that is being updated. */
-    if (i == NULL || (!i->rule->takes_hidden && !w->takes_hidden &&
-                      pending_hidden_needs_consent(m, w->filter) &&
-                      !original_is_mine(c, main_copy))) {
-        if (i != NULL) {
-            follow_order_ask_consent(i);
-        }
+    if (!i->rule->takes_hidden && !w->has_consent &&
+        pending_hidden_needs_consent(m, w->filter) &&
+        !original_is_mine(c, main_copy)) {
+        follow_order_ask_consent(i);
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;
     }
@@ -339,7 +337,7 @@ static void admit(void *follows, const struct pending_request *w,
         .cb = cb,
         .arg = arg};
     memcpy(a->author, i->by, sizeof a->author);
-    memcpy(a->ticket, w->ticket, sizeof a->ticket);
+    follow_rule_watch_order(i, &a->item);
     set_owner(&a->place, i->rule, l);
     a->place.has_namesake = has_namesake(c->index, &a->place, m);
     if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
@@ -347,58 +345,6 @@ static void admit(void *follows, const struct pending_request *w,
         a->base = manifest_ref(transfer_manifest(held->transfer));
     }
     submit_admission(a);
-}
-
-/* A stored rule has only given its selection to a finished copy, and was told
- * that the user has changed a file there. That is no failed download; `status`
- * has a note for it. */
-static bool has_met_edit(const struct follow_item *i, int code)
-{
-    const struct index_row *row = index_get(i->rule->all->core->index, i->hash);
-
-    if (code != P2P_EVERIFY && code != P2P_EEXIST) {
-        return false;
-    }
-    return !i->rule->is_once && i->needs_selection && row != NULL &&
-           row->state == INDEX_DAMAGED;
-}
-
-static void on_end(void *follows, const uint8_t ticket[32], int code,
-                   const char *why)
-{
-    struct follows *all = follows;
-    struct follow_item *i = map_remove(all->ordered, ticket, INDEX_HASH);
-
-    if (i == NULL) {
-        return;
-    }
-    if (has_met_edit(i, code)) {
-        code = 0;
-    }
-    i->rule->is_counted &= code == 0;
-    i->failure = code;
-    i->is_stuck &= code != 0;
-    i->may_adopt &= code != 0;
-    i->was_widened |= i->needs_selection && code == 0;
-    i->needs_selection &= code != 0;
-    if (code != 0 && i->state != FOLLOW_HIDDEN && !i->is_skipped) {
-        follow_order_fail(i, FOLLOW_FAILED,
-                          why != NULL ? why : _(err_text(code)));
-    }
-    follow_rule_touch(i);
-}
-
-/* Another download has taken over the rule's pending one. That is not a
- * failure: the rule waits for that download instead. */
-static void on_taken_over(void *follows, const uint8_t ticket[32])
-{
-    struct follows *all = follows;
-    struct follow_item *i = map_remove(all->ordered, ticket, INDEX_HASH);
-
-    if (i != NULL) {
-        i->rule->is_counted = false;
-        follow_rule_touch(i);
-    }
 }
 
 static bool has_rule(void *follows, const struct index_row *row)
@@ -433,5 +379,4 @@ static bool is_outside_rules(void *follows, const struct index_row *row,
 }
 
 const struct pending_follower follow_admit_follower = {
-    admit,    on_end,          on_taken_over, follow_once_on_reselect,
-    has_rule, is_outside_rules};
+    admit, follow_once_on_reselect, has_rule, is_outside_rules};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_admit: the checks that a rule's download must pass once its manifest
  * is known, before anything is written: the selection, hidden files, --max and
- * the destination. Also tells the rule when such a download ends. */
+ * the destination. */
 #ifndef P2P_ENGINE_FOLLOW_ADMIT_H
 #define P2P_ENGINE_FOLLOW_ADMIT_H
 

@@ -41,12 +41,13 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                                 .directory = row->directory,
                                 .only = SELECT_EVERYTHING,
                                 .filter = follow_rule_selection(r),
-                                .is_usual = true,
+                                .source = SOURCE_GET,
+                                .target = TARGET_ANYWHERE,
                                 .takes_hidden = r->takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
     const bool is_ordered =
         cost <= follow_room_left(r, cost) &&
-        pending_enqueue(r->all->core, &w, f, &(struct err){0}) == 0;
+        pending_enqueue(r->all->core, &w, f, &(struct err){0}) != NULL;
 
     r->is_counted = false;
     selection_clear(&w.filter);

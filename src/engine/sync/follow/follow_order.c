@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "crypto/sha256.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -110,8 +109,53 @@ static struct file_selection *choose_selection(const struct follow_item *i,
     return changes;
 }
 
+/* A stored rule has only given its selection to a finished copy, and was told
+ * that the user has changed a file there. That is no failed download; `status`
+ * has a note for it. */
+static bool has_met_edit(const struct follow_item *i, int code)
+{
+    const struct index_row *row = index_get(i->rule->all->core->index, i->hash);
+
+    if (code != P2P_EVERIFY && code != P2P_EEXIST) {
+        return false;
+    }
+    return !i->rule->is_once && i->needs_selection && row != NULL &&
+           row->state == INDEX_DAMAGED;
+}
+
+static void note_end(struct follow_item *i, int code, const char *why)
+{
+    i->rule->is_counted &= code == 0;
+    i->failure = code;
+    i->is_stuck &= code != 0;
+    i->may_adopt &= code != 0;
+    i->was_widened |= i->needs_selection && code == 0;
+    i->needs_selection &= code != 0;
+    if (code != 0 && i->state != FOLLOW_HIDDEN && !i->is_skipped) {
+        follow_order_fail(i, FOLLOW_FAILED,
+                          why != NULL ? why : _(err_text(code)));
+    }
+}
+
+/* A superseded request has not failed: the rule waits for the other one. If
+ * that is a rule's too, its selection wins, or each would undo the other's for
+ * ever. */
+static void on_result(void *item, struct pending_result result)
+{
+    struct follow_item *i = item;
+
+    follow_rule_release_order(i);
+    if (result.is_superseded) {
+        i->rule->is_counted = false;
+        i->needs_selection &= !result.is_superseded_by_rule;
+    } else {
+        note_end(i, has_met_edit(i, result.code) ? 0 : result.code, result.why);
+    }
+    follow_rule_touch(i);
+}
+
 /* The caller clears the result's `filter`. */
-static struct pending_request make_request(const struct follow_item *i,
+static struct pending_request make_request(struct follow_item *i,
                                            const struct catalog_file *f,
                                            const struct index_row *held)
 {
@@ -126,15 +170,16 @@ static struct pending_request make_request(const struct follow_item *i,
         .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
         .updates_original = r->updates_original,
         .takes_hidden = r->takes_hidden,
-        .is_followed = true,
+        .source = SOURCE_RULE,
+        .target = TARGET_MAIN,
         .is_paused = follow_accepted_is_paused(i),
-        .ticket = i->ticket,
+        .on_result = on_result,
+        .owner = i,
         /* What a folder lacks that is new to us has never arrived there. */
         .restores = r->is_confined && held == NULL};
 
     if (r->is_confined) {
-        w.scope =
-            i->is_secondary ? PENDING_SECONDARY_THERE : PENDING_COPY_THERE;
+        w.target = i->is_secondary ? TARGET_EXACT_SECONDARY : TARGET_EXACT;
     }
     if (held != NULL) {
         w.directory = held->directory;
@@ -149,18 +194,6 @@ static struct pending_request make_request(const struct follow_item *i,
         w.keep = kept_choice(profile_db(r->all->core->profile), i->lost.copy);
     }
     return w;
-}
-
-static void make_ticket(struct follow_item *i)
-{
-    uint8_t place[INDEX_HASH] = {0};
-
-    if (i->is_secondary) {
-        sha256_digest(i->rule->directory, strlen(i->rule->directory), place);
-    }
-    for (size_t n = 0; n < INDEX_HASH; n++) {
-        i->ticket[n] = i->hash[n] ^ place[n];
-    }
 }
 
 /* The manifest of `held`, if the order only changes its selection; else NULL.
@@ -184,7 +217,6 @@ static void note_order(struct follow_item *i, const struct catalog_file *f,
                        const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
-    struct follow_item *rival;
 
     i->state = FOLLOW_COMING;
     i->awaits_list =
@@ -196,12 +228,6 @@ static void note_order(struct follow_item *i, const struct catalog_file *f,
     i->due_ms = 0;
     r->used += i->cost;
     r->progress_ms = follow_rule_now_ms(r);
-    rival = map_put(r->all->ordered, i->ticket, INDEX_HASH, i);
-    /* If two rules order the same version, the later selection wins. Otherwise
-     * they would undo each other's selection for ever. */
-    if (rival != NULL && rival != i) {
-        rival->needs_selection = false;
-    }
 }
 
 static void order(struct follow_item *i, const struct catalog_file *f,
@@ -212,11 +238,11 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     const struct manifest *m = find_reselected(i, &w, held);
     struct err e = {0};
 
-    make_ticket(i);
     if (m != NULL && held->lacks_consent && !r->takes_hidden &&
         pending_hidden_needs_consent(m, r->words)) {
         follow_order_ask_consent(i);
-    } else if (pending_enqueue(r->all->core, &w, f, &e) < 0) {
+    } else if ((i->request = pending_enqueue(r->all->core, &w, f, &e)) ==
+               NULL) {
         follow_order_fail(i, FOLLOW_FAILED, e.text);
     } else {
         note_order(i, f, held);

@@ -138,14 +138,31 @@ void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
 
 bool follow_rule_has_order(const struct follow_item *i)
 {
-    return map_get(i->rule->all->ordered, i->ticket, INDEX_HASH) == i;
+    return i->request != NULL;
+}
+
+void follow_rule_watch_order(struct follow_item *i, struct follow_item **slot)
+{
+    if (i->admitted_item != NULL) {
+        *i->admitted_item = NULL;
+    }
+    i->admitted_item = slot;
+    if (slot != NULL) {
+        *slot = i;
+    }
+}
+
+void follow_rule_release_order(struct follow_item *i)
+{
+    i->request = NULL;
+    follow_rule_watch_order(i, NULL);
 }
 
 void follow_rule_cancel_order(struct follow_item *i)
 {
     if (follow_rule_has_order(i)) {
-        map_remove(i->rule->all->ordered, i->ticket, INDEX_HASH);
-        pending_cancel_followed(i->rule->all->core, i->hash, i->ticket);
+        pending_cancel(i->request);
+        follow_rule_release_order(i);
         i->rule->is_counted = false;
     }
 }

@@ -24,10 +24,9 @@ struct follow_item {
     enum follow_state state;
     struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
-    /* Its key in `all->ordered`: the hash, which for a secondary copy is mixed
-     * with the rule's directory. */
-    uint8_t ticket[INDEX_HASH];
-    uint64_t cost;      /* bytes counted against --max */
+    struct pending_item *request;       /* its download; or NULL */
+    struct follow_item **admitted_item; /* see follow_rule_watch_order() */
+    uint64_t cost;                      /* bytes counted against --max */
     uint64_t held_size; /* size of the copy that the update replaces */
     /* When the item became FOLLOW_WANTED, and when to examine it again (0: not
      * scheduled). */
@@ -136,7 +135,6 @@ struct follow_rule {
 struct follows {
     struct core *core;
     TAILQ_HEAD(, follow_rule) rules;
-    struct map *ordered; /* ticket -> the follow_item that ordered it */
     struct follow_waits waits;
     /* When the clocks were last advanced and stored (follow_timing.h), and
      * whether they have run since. */
@@ -221,6 +219,13 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
 void follow_rule_touch(struct follow_item *i);
 /* Whether the item's own download is pending or running. */
 bool follow_rule_has_order(const struct follow_item *i);
+/* For a job that checks that download: `*slot` is the item until the download
+ * ends, and then NULL. A NULL `slot` only clears the previous one. */
+void follow_rule_watch_order(struct follow_item *i, struct follow_item **slot);
+
+/* That download has ended. */
+void follow_rule_release_order(struct follow_item *i);
+
 /* Cancel that download if it is pending. A running one goes on by itself. */
 void follow_rule_cancel_order(struct follow_item *i);
 /* Free the item, and cancel its pending download. */

@@ -713,7 +713,6 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     all->on_rules = on_rules;
     all->is_dismissed = is_dismissed;
     TAILQ_INIT(&all->rules);
-    all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
     pending_set_follower(c, &follow_admit_follower, all);
@@ -743,7 +742,6 @@ void follows_close(struct core *c)
         index_unobserve(c->index, all); /* once for each observer */
         index_unobserve(c->index, all);
         pending_set_follower(c, NULL, NULL);
-        map_free(all->ordered, NULL);
         follow_timing_close(all);
         timer_free(all->soon);
         timer_free(all->tick);

@@ -62,24 +62,20 @@ static struct pending_item *order_of(struct core *c,
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
     o->filter = selection_copy(w->filter);
-    o->is_for_link = w->is_for_link;
-    o->is_usual = w->is_usual;
-    o->anew_directory =
-        w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
+    o->traits = request_source_traits(w->source);
+    o->target = w->target;
+    o->anew_directory = w->target == TARGET_ANYWHERE && w->is_of_script
+                            ? mem_strdup(w->directory)
+                            : NULL;
     o->is_sequential = w->is_sequential;
     o->is_interactive = w->is_interactive;
     o->adopts = w->adopts;
     o->keep = w->keep;
-    o->takes_hidden = w->takes_hidden || (!w->is_usual && !w->is_followed);
+    o->takes_hidden = w->takes_hidden || w->target == TARGET_NAMED;
     o->updates_original = w->updates_original;
-    o->is_followed = w->is_followed;
-    o->is_pinned = w->is_followed;
-    if (w->is_followed) {
-        memcpy(o->ticket, w->ticket, sizeof o->ticket);
-        o->scope = w->scope;
-        o->restores = w->restores;
-    }
-    (void)pending_target_is_fresh(o->target, 0);
+    o->is_pinned = !o->traits->takes_next_version;
+    o->restores = w->restores;
+    (void)pending_target_is_fresh(o->destination, 0);
     return o;
 }
 
@@ -105,8 +101,10 @@ void pending_start_known(struct core *c, const struct pending_request *w,
     pending_run_known(o, l, publisher, m);
 }
 
-int pending_enqueue(struct core *c, const struct pending_request *w,
-                    const struct catalog_file *f, struct err *e)
+struct pending_item *pending_enqueue(struct core *c,
+                                     const struct pending_request *w,
+                                     const struct catalog_file *f,
+                                     struct err *e)
 {
     struct pending_item *o = order_of(c, w);
     struct listing l = catalog_listing(f);
@@ -115,15 +113,16 @@ int pending_enqueue(struct core *c, const struct pending_request *w,
     pending_store_bind(o, &l);
     pending_store_make_ready(o);
     if (!pending_store_keep(o, e) && e->code != 0) {
-        o->is_followed = false; /* the caller is told, so skip on_end() */
         pending_store_drop(o);
-        return e->code;
+        return NULL;
     }
+    o->on_result = w->on_result;
+    o->owner = w->owner;
     if (w->is_paused && o->is_stored) {
         pending_store_set_paused(o, true);
     }
     timer_start(o->all->soon, 0);
-    return 0;
+    return o;
 }
 
 /* ---- Events ------------------------------------------------------------- */
@@ -140,16 +139,11 @@ void *pending_follower_arg(const struct core *c)
     return pending_store_of(c)->follower_arg;
 }
 
-void pending_cancel_followed(struct core *c, const uint8_t hash[32],
-                             const uint8_t ticket[32])
+void pending_cancel(struct pending_item *o)
 {
-    struct pending_item *o = NULL;
-
-    do {
-        o = pending_store_next(pending_store_of(c), hash, o);
-    } while (o != NULL && !(o->is_followed &&
-                            memcmp(o->ticket, ticket, sizeof o->ticket) == 0));
-    if (o != NULL) {
+    o->on_result = NULL;
+    o->owner = NULL;
+    if (pending_store_row(o) != NULL) {
         pending_store_drop(o);
     }
 }

@@ -17,6 +17,7 @@ struct core;
 struct err;
 struct listing;
 struct manifest;
+struct pending_item;
 
 /* pending_open() creates c->pending. pending_load() restores the stored
  * downloads; call it after the items are loaded. pending_close() frees
@@ -44,20 +45,21 @@ void pending_start_known(struct core *c, const struct pending_request *w,
                          struct manifest *m, uint64_t request);
 
 /* Queues a download of `f` that no command waits for. Its result is reported in
- * a notice, or to the follower. Returns 0, or P2P_ETOOBIG if the index is full.
- * `e->code` must be 0 on entry. */
-int pending_enqueue(struct core *c, const struct pending_request *w,
-                    const struct catalog_file *f, struct err *e);
+ * a notice, or to `w->on_result`, until which the returned handle is valid.
+ * Returns NULL if the index is full. `e->code` must be 0 on entry. */
+struct pending_item *pending_enqueue(struct core *c,
+                                     const struct pending_request *w,
+                                     const struct catalog_file *f,
+                                     struct err *e);
 
 /* Registers the callbacks of the follow rules; `f` is borrowed. */
 void pending_set_follower(struct core *c, const struct pending_follower *f,
                           void *arg);
 void *pending_follower_arg(const struct core *c);
 
-/* Drops a follow rule's pending download of this version. A download that
- * already has a transfer is not affected. */
-void pending_cancel_followed(struct core *c, const uint8_t hash[32],
-                             const uint8_t ticket[32]);
+/* The owner wants no result any more. A download that has not begun is dropped;
+ * one that has a transfer goes on. */
+void pending_cancel(struct pending_item *o);
 
 /* Re-examines the held downloads, because a tracker, a group or a disk may be
  * available again. */

@@ -9,14 +9,11 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/pending/pending_older.h"
 #include "engine/sync/pending/pending_target.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-
-enum { REFUSAL_MS = 10000 /* until a full disk is tried again */ };
 
 struct pending_attempt *pending_attempt_await(struct pending_item *o,
                                               bool asks_tracker)
@@ -72,24 +69,6 @@ bool pending_attempt_has_group(struct pending_item *o)
     return o->group != NULL ? g != NULL : map_count(c->groups) > 0;
 }
 
-enum obstacle pending_attempt_disk_cause(const struct pending_item *o)
-{
-    const struct pending_target *t = o->target;
-
-    if (t->mount.code != 0) {
-        return OBSTACLE_AWAY;
-    }
-    if (t->refusal.code != 0 &&
-        loop_now_ms(o->all->core->loop) - t->refused_ms < REFUSAL_MS) {
-        return t->refusal.code == P2P_EDQUOT ? OBSTACLE_QUOTA
-                                             : OBSTACLE_DISK_FULL;
-    }
-    return o->only == NULL && t->too_large != 0 && o->size >= t->too_large &&
-                   pending_older(o) == NULL
-               ? OBSTACLE_DISK_FULL
-               : OBSTACLE_NONE;
-}
-
 void pending_attempt_refuse(struct pending_item *o)
 {
     struct err e = o->attempt->err;
@@ -97,7 +76,8 @@ void pending_attempt_refuse(struct pending_item *o)
     if (o->request != 0) {
         pending_attempt_release(o, e.code, e.text);
     } else {
-        bool stays = !o->is_followed && (e.code != P2P_ENOENT || o->by == NULL);
+        bool stays = o->traits->reports_itself &&
+                     (e.code != P2P_ENOENT || o->by == NULL);
 
         pending_store_tally(o, e.code, e.text);
         if (stays && pending_store_hold(o, OBSTACLE_FAILED, e.text)) {

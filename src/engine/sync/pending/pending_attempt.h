@@ -18,9 +18,6 @@ struct pending_item *pending_attempt_resume(struct pending_attempt *a);
  * yet. Updates `o->group` if the group's local name has changed. */
 bool pending_attempt_has_group(struct pending_item *o);
 
-/* Why the destination cannot take the download, by the last check: its disk is
- * unmounted, full or over quota. Otherwise OBSTACLE_NONE. */
-enum obstacle pending_attempt_disk_cause(const struct pending_item *o);
 /* Whether the error `code` means that the tracker is unavailable. */
 bool pending_attempt_is_tracker_away(int code);
 

@@ -113,7 +113,7 @@ bool pending_hidden_needs_consent(const struct manifest *m,
 static bool has_consent(const struct pending_item *o,
                         const struct index_row *older)
 {
-    return o->takes_hidden || (!o->is_usual && !o->is_followed &&
+    return o->takes_hidden || (o->target == TARGET_NAMED &&
                                (older == NULL || !older->lacks_consent));
 }
 

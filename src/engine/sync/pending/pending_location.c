@@ -12,12 +12,11 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
-#include "engine/sync/pending/pending_store.h"
+#include "engine/sync/pending/pending_item.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/mem.h"
-#include "util/name_escape.h"
 #include "util/text.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "util/fd.h"
@@ -82,7 +81,8 @@ char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m)
 {
     const char *usual = o->file_name != NULL ? o->file_name : naming_usual(m);
-    const struct index_row *there = find_owner(o, o->target->directory, usual);
+    const struct index_row *there =
+        find_owner(o, o->destination->directory, usual);
     char *name = mem_strdup(usual);
 
     if (there == NULL || strcmp(usual, naming_usual(m)) != 0) {
@@ -91,7 +91,7 @@ char *pending_location_new_name(const struct pending_item *o,
     if (strcmp(there->by, o->by) != 0) {
         free(name);
         name = with_tag(usual, m->is_directory, o->attempt->publisher);
-        there = find_owner(o, o->target->directory, name);
+        there = find_owner(o, o->destination->directory, name);
     }
     if (there != NULL && o->group != NULL && strcmp(there->by, o->by) == 0 &&
         !text_equal(there->group, o->group)) {
@@ -111,24 +111,12 @@ const char *pending_location_name(const struct pending_item *o,
     const char *name = o->file_name != NULL ? o->file_name : usual;
 
     return strcmp(name, usual) == 0 &&
-                   strcmp(o->target->directory, transfer_directory(t)) == 0 &&
+                   strcmp(o->destination->directory, transfer_directory(t)) ==
+                       0 &&
                    (transfer_names_is_renamed(t) ||
-                    find_owner(o, o->target->directory, name) != NULL)
+                    find_owner(o, o->destination->directory, name) != NULL)
                ? NULL
                : name;
-}
-
-bool pending_location_has_copy(const struct pending_item *o,
-                               const struct index_row *held,
-                               const char *file_name)
-{
-    struct index_row there = *held;
-    uint8_t key[ITEM_COPY_KEY];
-
-    there.directory = o->target->directory;
-    there.file_name = file_name != NULL ? file_name : held->file_name;
-    indexrow_copy_key(&there, key);
-    return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
 
 /* Whether the index has a copy of the item at this path, or the profile a
@@ -149,44 +137,6 @@ static bool is_copy(const struct pending_item *o, const char *directory,
            item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
 
-static bool has_asked_name(const struct index_row *row, const char *file_name)
-{
-    char *listed = file_name != NULL ? name_escape_name(file_name) : NULL;
-    const bool has = listed == NULL || strcmp(listed, row->name) == 0
-                         ? row->has_own_name
-                         : strcmp(file_name, row->file_name) == 0;
-
-    free(listed);
-    return has;
-}
-
-struct index_row *pending_location_secondary(struct index *x,
-                                             const struct listing *l,
-                                             const char *directory,
-                                             const char *file_name)
-{
-    struct index_row *row = NULL, *newest = NULL;
-
-    while ((row = index_named_copy(x, l->name, row)) != NULL) {
-        if (row->role == INDEX_FURTHER && row->order == NULL &&
-            index_is_of(row, l) && strcmp(row->directory, directory) == 0 &&
-            has_asked_name(row, file_name) &&
-            (newest == NULL || row->serial > newest->serial)) {
-            newest = row;
-        }
-    }
-    return newest;
-}
-
-static void set_target(struct pending_item *o, const char *directory)
-{
-    struct pending_target *target =
-        pending_target_get(&o->all->targets, directory);
-
-    pending_target_unref(o->target);
-    o->target = target;
-}
-
 /* If the target is another path to the directory of an existing copy, switches
  * to the path that the copy's row has, so that the copy is recognised. */
 static void respell_target(struct pending_item *o)
@@ -200,13 +150,14 @@ static void respell_target(struct pending_item *o)
                                   : !row->has_own_name)) {
             continue;
         }
-        if (strcmp(row->directory, o->target->directory) == 0) {
+        if (strcmp(row->directory, o->destination->directory) == 0) {
             return;
         }
-        found = transfer_row_is_in(row, o->target->directory) ? row : found;
+        found =
+            transfer_row_is_in(row, o->destination->directory) ? row : found;
     }
     if (found != NULL) {
-        set_target(o, found->directory);
+        pending_item_set_destination(o, found->directory, o->file_name);
     }
 }
 
@@ -232,7 +183,7 @@ static bool has_mark(const struct pending_item *o, const char *path)
  * target, and its last component the file name. */
 static void step_out_of_copy(struct pending_item *o)
 {
-    const char *path = o->target->directory, *slash = strrchr(path, '/');
+    const char *path = o->destination->directory, *slash = strrchr(path, '/');
     char *above;
 
     if (slash == NULL) {
@@ -240,18 +191,17 @@ static void step_out_of_copy(struct pending_item *o)
     }
     above = mem_strndup(path, slash > path ? (size_t)(slash - path) : 1);
     if (is_copy(o, above, slash + 1) || has_mark(o, path)) {
-        o->file_name = mem_strdup(slash + 1);
-        set_target(o, above);
+        pending_item_set_destination(o, above, slash + 1);
     }
     free(above);
 }
 
 void pending_location_fix_target(struct pending_item *o, bool is_folder)
 {
-    if (!o->is_usual && o->file_name == NULL && is_folder) {
+    if (o->target != TARGET_ANYWHERE && o->file_name == NULL && is_folder) {
         step_out_of_copy(o);
     }
-    if (!o->is_usual) {
+    if (o->target != TARGET_ANYWHERE) {
         respell_target(o);
     }
 }

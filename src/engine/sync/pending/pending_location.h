@@ -33,24 +33,9 @@ char *pending_location_new_name(const struct pending_item *o,
 const char *pending_location_name(const struct pending_item *o,
                                   const struct transfer *t);
 
-/* Whether the profile has a base (store/item_base.h) for the item of `held` in
- * the target directory, which means that a copy was there before. A NULL
- * `file_name` stands for that of `held`. */
-bool pending_location_has_copy(const struct pending_item *o,
-                               const struct index_row *held,
-                               const char *file_name);
-
 /* Normalises a named destination. A target directory that is itself a copy of
  * the folder means that copy, not a new one inside it. A command's path that
  * leads to an existing copy is respelled as that copy's row has it. */
 void pending_location_fix_target(struct pending_item *o, bool is_folder);
-
-/* Returns the newest secondary copy of the item of `l` at this path, or NULL.
- * If `file_name` is NULL or the item's own name, a copy under the escaped form
- * of that name matches too. */
-struct index_row *pending_location_secondary(struct index *x,
-                                             const struct listing *l,
-                                             const char *directory,
-                                             const char *file_name);
 
 #endif /* P2P_ENGINE_PENDING_LOCATION_H */

@@ -15,9 +15,10 @@
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/pending/item_facts.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_location.h"
-#include "engine/sync/pending/pending_reconcile.h"
+#include "engine/sync/pending/step_loop.h"
 #include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -145,7 +146,7 @@ static void take_list(struct pending_item *o, const struct catalog *k,
                                                 : OBSTACLE_NO_TRACKER);
         return;
     }
-    pending_reconcile(o, NULL);
+    step_loop_run(o, NULL);
 }
 
 static void on_stored_list(void *arg, int code, const char *text,
@@ -217,7 +218,7 @@ static void begin_attempt(struct pending_item *o)
     pending_store_move(o, PENDING_STARTING);
     o->attempt = mem_calloc(1, sizeof *o->attempt);
     o->attempt->order = o;
-    o->attempt->claim = o->scope == PENDING_SECONDARY_THERE ? ITEM_CLAIM_NONE
+    o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
                                                             : ITEM_CLAIM_VACANT;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
     o->attempt->words = mem_strdup(o->name);
@@ -231,7 +232,7 @@ void pending_run_begin(struct pending_item *o)
     begin_attempt(o);
     if (o->all->core->session == NULL) {
         pending_attempt_set_error(o, P2P_ENOTRACKER, NULL);
-        pending_reconcile(o, NULL);
+        step_loop_run(o, NULL);
     } else if (o->group != NULL) {
         ask_list(o);
     } else {
@@ -246,7 +247,7 @@ void pending_run_known(struct pending_item *o, const struct listing *l,
     begin_attempt(o);
     o->attempt->manifest = m;
     set_version(o, l, publisher, m->is_directory);
-    pending_reconcile(o, NULL);
+    step_loop_run(o, NULL);
 }
 
 /* ---- A replaced version ------------------------------------------------- */
@@ -274,8 +275,7 @@ static void await_successor(struct pending_item *o)
 
 bool pending_run_replaced(struct pending_item *o)
 {
-    if (o->is_pinned || o->is_followed || o->by == NULL ||
-        o->cause == OBSTACLE_FAILED) {
+    if (o->is_pinned || o->by == NULL || o->cause == OBSTACLE_FAILED) {
         return false;
     }
     pending_store_move(o, PENDING_HELD); /* that ends its attempt */
@@ -306,9 +306,9 @@ static void after_failure(struct pending_item *o)
 
     if (o->attempt->is_new && err_is_no_room(e->code) &&
         pending_attempt_held(o) == NULL) {
-        o->target->refusal = *e;
-        o->target->refused_ms = loop_now_ms(o->all->core->loop);
-        pending_attempt_defer(o, pending_attempt_disk_cause(o));
+        o->destination->refusal = *e;
+        o->destination->refused_ms = loop_now_ms(o->all->core->loop);
+        pending_attempt_defer(o, item_facts_disk_obstacle(o));
     } else {
         pending_attempt_refuse(o);
     }
@@ -437,7 +437,7 @@ void pending_run_continue(struct pending_item *o)
     }
     switch (o->attempt->has) {
     case PENDING_HAS_WISH:
-        pending_reconcile(o, NULL);
+        step_loop_run(o, NULL);
         break;
     case PENDING_HAS_TRANSFER:
         after_failure(o);

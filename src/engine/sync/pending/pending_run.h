@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 /* pending_run: starts an attempt at a pending download, resolves its name to a
  * version, and handles the result of its transfer. The steps in between are in
- * pending_reconcile.h. Any function here may free the pending download. */
+ * step_loop.h. Any function here may free the pending download. */
 #ifndef P2P_ENGINE_PENDING_RUN_H
 #define P2P_ENGINE_PENDING_RUN_H
 
 #include "engine/sync/pending/pending_store.h"
 
 /* Starts an attempt: finds the group if none was named, looks the item up in
- * the group's file list, and continues with pending_reconcile(). */
+ * the group's file list, and continues with step_loop_run(). */
 void pending_run_begin(struct pending_item *o);
 
 /* Like pending_run_begin(), without the lookup. `l` must be a listing that is

@@ -90,8 +90,8 @@ static bool meets_empty_copy(const struct pending_item *o,
     struct file_selection *own;
     bool is_empty;
 
-    if (o->is_followed || o->is_for_link || o->only != NULL || row == NULL ||
-        row->transfer == NULL) {
+    if (!o->traits->has_typed_selection || !o->traits->keeps_selection ||
+        o->only != NULL || row == NULL || row->transfer == NULL) {
         return false;
     }
     if (row->role == INDEX_MAIN && follower != NULL &&
@@ -131,7 +131,7 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
         selection_has(o->inherited_filter, SELECT_GET, NULL)) {
         selection_add(&changes, SELECT_GET, merged);
     }
-    if (o->is_for_link) { /* a guest's request types no word */
+    if (!o->traits->keeps_selection) { /* a guest's request types no word */
         selection_add(&changes, SELECT_GET,
                       o->only != NULL ? SELECT_NOTHING : NULL);
     } else {
@@ -184,7 +184,7 @@ void pending_selection_refill(struct pending_item *o,
 
 void pending_selection_warn(struct pending_item *o, const struct manifest *m)
 {
-    if (!o->is_followed && !o->is_checked) {
+    if (o->traits->has_typed_selection && !o->is_checked) {
         char *exclude = selection_words(o->filter, SELECT_EXCLUDE);
 
         o->is_checked = m != NULL;
@@ -195,9 +195,10 @@ void pending_selection_warn(struct pending_item *o, const struct manifest *m)
 
 bool pending_selection_check(struct pending_item *o, const struct manifest *m)
 {
-    struct file_selection *typed = o->is_followed || m->is_directory
-                                       ? NULL
-                                       : selection_merge(NULL, o->filter);
+    struct file_selection *typed =
+        !o->traits->has_typed_selection || m->is_directory
+            ? NULL
+            : selection_merge(NULL, o->filter);
     const bool matches = selection_sum_excluded(typed, m).files > 0;
 
     pending_selection_warn(o, m);

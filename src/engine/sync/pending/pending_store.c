@@ -17,12 +17,13 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/local_copies/plan_target.h"
+#include "engine/sync/pending/item_facts.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "net/loop.h"
@@ -73,8 +74,9 @@ static struct pending_item *allocate(struct pending_set *all, const char *name,
     struct pending_item *o = mem_calloc(1, sizeof *o);
 
     o->all = all;
+    o->traits = request_source_traits(SOURCE_GET);
     o->name = mem_strdup(name);
-    o->target = pending_target_get(&all->targets, directory);
+    o->destination = pending_target_get(&all->targets, directory);
     o->list = PENDING_STARTING;
     TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
     return o;
@@ -166,7 +168,7 @@ void pending_store_make_ready(struct pending_item *o)
 void pending_store_free(struct pending_item *o)
 {
     leave_list(o);
-    pending_target_unref(o->target);
+    pending_target_unref(o->destination);
     end_attempt(o);
     free(o->group);
     free(o->group_id);
@@ -224,102 +226,23 @@ void pending_store_hide(struct pending_item *o)
     }
 }
 
-bool pending_store_names_place(const struct pending_item *o)
-{
-    return o->is_followed ? o->scope != PENDING_MAIN_COPY : !o->is_usual;
-}
-
-static const char *file_name_of(const struct pending_item *o)
-{
-    return o->file_name != NULL ? o->file_name : listing_name_in(o->name);
-}
-
-static bool has_same_place(const struct pending_item *a,
-                           const struct pending_item *b)
-{
-    return a->target == b->target &&
-           strcmp(file_name_of(a), file_name_of(b)) == 0;
-}
-
-static bool has_main_copy(const struct pending_item *o)
-{
-    struct index *x = o->all->core->index;
-
-    return index_get(x, o->hash) != NULL ||
-           index_version(x, o->group_id, o->by, o->name, NULL) != NULL;
-}
-
-/* Whether the main copy is moving to the destination of `o`. */
-static bool takes_main_role(const struct pending_item *o)
-{
-    return o->attempt != NULL && (o->attempt->has_forgotten_main ||
-                                  o->attempt->claim == ITEM_CLAIM_ALWAYS);
-}
-
-/* Whether `o` replaces a missing main copy with a whole one. A rule finds no
- * copy meanwhile, and orders its own. */
-static bool restores_main_copy(const struct pending_item *o)
-{
-    return o->attempt != NULL && o->attempt->has_forgotten_main &&
-           o->only == NULL;
-}
-
-/* The download of the main copy that is waiting by itself, or NULL. */
-static const struct pending_item *find_waiting(const struct pending_item *o)
-{
-    const struct index_row *row = index_wanted(o->all->core->index, o->hash);
-    const struct pending_item *other = row != NULL ? row->order : NULL;
-
-    return other != NULL && other != o && other->list != PENDING_ASIDE ? other
-                                                                       : NULL;
-}
-
-static bool is_outside_rules(const struct pending_item *o)
-{
-    const struct index_row item = {
-        .group_id = o->group_id, .by = o->by, .name = listing_name_in(o->name)};
-
-    return o->all->follower != NULL &&
-           o->all->follower->is_outside_rules(o->all->follower_arg, &item,
-                                              o->target->directory);
-}
-
-/* A stored rule updates the main copy where it lies, so its own directory would
- * never get the item. */
-bool pending_store_stays_secondary(const struct pending_item *o)
-{
-    const struct pending_item *other = find_waiting(o);
-
-    if (o->is_followed || o->is_usual) {
-        return o->scope == PENDING_SECONDARY_THERE;
-    }
-    if (other != NULL && other->is_followed && !restores_main_copy(o)) {
-        return !mounts_is_below(o->target->directory, other->target->directory);
-    }
-    if (takes_main_role(o)) {
-        return false;
-    }
-    if (!has_main_copy(o) && is_outside_rules(o)) {
-        return true;
-    }
-    /* Only on a terminal does a command replace a first download. */
-    return other != NULL && !has_same_place(o, other) &&
-           (!o->is_interactive || has_main_copy(o));
-}
-
-/* The role of the pending row `own`. A named destination gets a secondary copy
- * only if the item has a main download at another path, and that is not
- * missing. */
+/* The role of the pending row. A named destination gets a secondary copy if the
+ * item has a main download at another path, and that is not missing. */
 static enum index_role role_of(const struct pending_item *o,
                                const struct index_row *own)
 {
     const struct index_row *row;
+    struct item_facts facts;
     struct listing l;
+    bool stays_secondary;
 
-    if (o->by == NULL || !pending_store_names_place(o)) {
+    if (o->by == NULL || !plan_target_names_path(o->target)) {
         return INDEX_MAIN;
     }
-    if (pending_store_stays_secondary(o)) {
+    item_facts_gather(o, &facts);
+    stays_secondary = plan_target_stays_secondary(&facts, facts.progress.claim);
+    item_facts_close(&facts);
+    if (stays_secondary) {
         return INDEX_FURTHER;
     }
     indexrow_listing(own, &l);
@@ -338,8 +261,8 @@ static struct index_row row_of(const struct pending_item *o)
         .by = or_empty(o->by),
         .name = listing_name_in(o->name),
         .publisher = "",
-        .directory = o->target->directory,
-        .file_name = file_name_of(o),
+        .directory = o->destination->directory,
+        .file_name = pending_item_file_name(o),
         .serial = o->serial,
         .size = o->size,
         .chosen_size = o->size,
@@ -380,9 +303,9 @@ static void show(struct pending_item *o, struct index_row *row)
 
 static void store(const struct pending_item *o, const struct index_row *row)
 {
-    unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
+    unsigned flags = (o->target == TARGET_ANYWHERE ? STORED_USUAL : 0) |
                      (o->adopts ? STORED_ADOPTS : 0) |
-                     (o->is_for_link ? STORED_FOR_LINK : 0) |
+                     (o->traits->keeps_selection ? 0 : STORED_FOR_LINK) |
                      (o->keep == KEEP_ON ? STORED_KEEP : 0) |
                      (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
                      (o->updates_original ? STORED_ORIGINAL : 0) |
@@ -436,17 +359,21 @@ static void unstore(struct pending_item *o)
     o->is_stored = false;
 }
 
-static void tell_follower(struct pending_item *o, int code, const char *why)
+static void tell_owner(struct pending_item *o, struct pending_result result)
 {
-    if (o->is_followed && o->all->follower != NULL) {
-        o->all->follower->on_end(o->all->follower_arg, o->ticket, code, why);
+    pending_result_cb *on_result = o->on_result;
+    void *owner = o->owner;
+
+    o->on_result = NULL;
+    o->owner = NULL;
+    if (on_result != NULL) {
+        on_result(owner, result);
     }
-    o->is_followed = false;
 }
 
 void pending_store_drop(struct pending_item *o)
 {
-    tell_follower(o, P2P_ECANCELED, NULL);
+    tell_owner(o, (struct pending_result){.code = P2P_ECANCELED});
     unstore(o);
     pending_store_free(o);
 }
@@ -468,13 +395,11 @@ void pending_store_inherit_place(struct pending_item *o)
 {
     const struct pending_item *twin = pending_store_twin(o);
 
-    if (twin != NULL && twin->cause != OBSTACLE_FAILED && o->is_usual &&
-        !twin->is_followed) {
-        pending_target_unref(o->target);
-        o->target =
-            pending_target_get(&o->all->targets, twin->target->directory);
-        mem_set_string(&o->file_name, twin->file_name);
-        o->is_usual = twin->is_usual;
+    if (twin != NULL && twin->cause != OBSTACLE_FAILED &&
+        o->target == TARGET_ANYWHERE && twin->traits->is_stored) {
+        pending_item_set_destination(o, twin->destination->directory,
+                                     twin->file_name);
+        o->target = twin->target;
         if (twin->anew_directory == NULL) {
             mem_set_string(&o->anew_directory, NULL);
         }
@@ -484,7 +409,7 @@ void pending_store_inherit_place(struct pending_item *o)
 static void keep_words(struct file_selection **filter,
                        const struct pending_item *o)
 {
-    if (!o->is_for_link) { /* a guest's request types no word */
+    if (o->traits->keeps_selection) { /* a guest's request types no word */
         selection_add(filter, SELECT_MERGED, o->only);
     }
 }
@@ -505,7 +430,8 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
         keep_words(&filter, o);
     }
     /* A `get` without --only asks for more than the replaced copy had. */
-    if (o->inherited_filter == NULL && (o->only != NULL || o->is_followed)) {
+    if (o->inherited_filter == NULL &&
+        (o->only != NULL || !o->traits->has_typed_selection)) {
         o->inherited_filter = selection_copy(twin->inherited_filter);
     }
     free(o->only);
@@ -513,7 +439,9 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
     selection_append(&filter, o->filter);
     selection_clear(&o->filter);
     o->filter = filter;
-    o->is_for_link &= twin->is_for_link;
+    if (!o->traits->keeps_selection && twin->traits->keeps_selection) {
+        o->traits = request_source_traits(SOURCE_GET);
+    }
     o->is_sequential |= twin->is_sequential;
     o->rank = twin->rank;
     pending_store_inherit_place(o);
@@ -524,7 +452,7 @@ static void tell_replaced(const struct pending_item *o,
 {
     const struct index_row now = row_of(o), before = row_of(twin);
 
-    if (!has_same_place(o, twin)) {
+    if (!pending_item_has_same_path(o, twin)) {
         core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
                     _("%s will be downloaded to %s/%s instead of %s/%s"),
                     now.name, now.directory, now.file_name, before.directory,
@@ -537,7 +465,8 @@ static void take_options(struct pending_item *o,
 {
     o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     if (o->is_interactive && o->only != NULL && twin->request == 0 &&
-        !twin->is_followed && obstacle_has(twin->cause, OBSTACLE_NEEDS_SPACE)) {
+        twin->traits->has_typed_selection &&
+        obstacle_has(twin->cause, OBSTACLE_NEEDS_SPACE)) {
         task_set_text(
             o->all->core, o->request,
             _("This selection replaces that of the unfinished download"));
@@ -554,19 +483,19 @@ static void replace_twin(struct pending_item *o)
         return;
     }
     /* What was typed for one destination does not apply to another. */
-    if (o->is_usual || has_same_place(o, twin)) {
+    if (o->target == TARGET_ANYWHERE || pending_item_has_same_path(o, twin)) {
         take_options(o, twin);
     }
     if (twin->cause != OBSTACLE_FAILED && twin->request == 0 &&
-        !twin->is_followed) {
+        twin->traits->reports_itself) {
         tell_replaced(o, twin);
     }
     unstore(twin);
     if (twin->request == 0) {
-        if (twin->is_followed && o->all->follower != NULL &&
-            memcmp(twin->ticket, o->ticket, sizeof o->ticket) != 0) {
-            o->all->follower->on_taken_over(o->all->follower_arg, twin->ticket);
-        }
+        tell_owner(twin,
+                   (struct pending_result){.is_superseded = true,
+                                           .is_superseded_by_rule =
+                                               o->traits->needs_admission});
         pending_store_free(twin);
     } else if (twin->list == PENDING_ASIDE) {
         /* The twin has lost its row, so nobody could resume it. */
@@ -580,7 +509,7 @@ static void keep(struct pending_item *o, struct index_row *row)
     if (!index_key_equal(&row->key, &o->row)) {
         unstore(o);
     }
-    if (!o->is_followed) { /* follow rules request again after a restart */
+    if (o->traits->is_stored) {
         store(o, row);
     }
     show(o, row);
@@ -590,7 +519,7 @@ bool pending_store_keep(struct pending_item *o, struct err *e)
 {
     struct index *x = o->all->core->index;
     const struct index_row *there =
-        o->scope == PENDING_SECONDARY_THERE ? NULL : index_wanted(x, o->hash);
+        o->target == TARGET_EXACT_SECONDARY ? NULL : index_wanted(x, o->hash);
     struct index_row row = row_of(o);
 
     if (index_find(x, &row.key) != NULL ||
@@ -677,14 +606,16 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     o->size = row->size;
     o->serial = row->serial;
     o->rank = row->rank;
-    o->is_usual = (s->flags & STORED_USUAL) != 0;
+    o->target = (s->flags & STORED_USUAL) != 0 ? TARGET_ANYWHERE : TARGET_NAMED;
     o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
     if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
         o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
     }
-    o->is_for_link = (s->flags & STORED_FOR_LINK) != 0;
+    o->traits = request_source_traits(
+        (s->flags & STORED_FOR_LINK) != 0 ? SOURCE_LINK : SOURCE_GET);
     o->adopts = (s->flags & STORED_ADOPTS) != 0;
-    o->takes_hidden = (s->flags & STORED_HIDDEN) != 0 || !o->is_usual;
+    o->takes_hidden =
+        (s->flags & STORED_HIDDEN) != 0 || o->target == TARGET_NAMED;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;
     o->is_sequential = row->is_sequential;
     if ((s->flags & STORED_FILE_NAME) != 0) {
@@ -698,8 +629,8 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     o->cause = o->detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
     if ((s->flags & STORED_NO_DISK) != 0 && o->cause == OBSTACLE_NONE) {
         o->cause = OBSTACLE_AWAY;
-        o->target->mount.code = P2P_ENOENT; /* until the check has run */
-        (void)pending_target_is_fresh(o->target, 0);
+        o->destination->mount.code = P2P_ENOENT; /* until the check has run */
+        (void)pending_target_is_fresh(o->destination, 0);
     }
     all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
     all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
@@ -789,8 +720,8 @@ void pending_store_tally(struct pending_item *o, int code, const char *why)
 {
     struct pending_tally *y = code == 0 ? &o->all->done : &o->all->failed;
 
-    if (o->is_followed) {
-        tell_follower(o, code, why);
+    if (!o->traits->reports_itself) {
+        tell_owner(o, (struct pending_result){.code = code, .why = why});
         return;
     }
     if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&

@@ -78,12 +78,18 @@ static void look_done(void *arg)
     look_free(l);
 }
 
+bool pending_target_was_checked(const struct pending_target *t,
+                                int64_t since_ms)
+{
+    return t->looked_ms >= 0 && t->looked_ms >= since_ms;
+}
+
 bool pending_target_is_fresh(struct pending_target *t, int64_t since_ms)
 {
     struct core *c = t->all->core;
     struct target_look *l;
 
-    if (t->looked_ms >= 0 && t->looked_ms >= since_ms) {
+    if (pending_target_was_checked(t, since_ms)) {
         return true;
     }
     if (!t->is_looking) {

@@ -36,8 +36,11 @@ struct pending_target *pending_target_get(struct pending_targets *all,
                                           const char *directory);
 void pending_target_unref(struct pending_target *t);
 
-/* Whether the last finished check began at or after `since_ms`. If not, starts
- * a check on a worker, unless one is running. */
+/* Whether the last finished check began at or after `since_ms`. */
+bool pending_target_was_checked(const struct pending_target *t,
+                                int64_t since_ms);
+
+/* The same. If not, starts a check on a worker, unless one is running. */
 bool pending_target_is_fresh(struct pending_target *t, int64_t since_ms);
 
 #endif /* P2P_ENGINE_PENDING_TARGET_H */

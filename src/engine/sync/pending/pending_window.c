@@ -11,6 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/item_facts.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_run.h"
 #include "engine/sync/pending/pending_target.h"
@@ -55,8 +56,8 @@ static void count_stalled(struct pending_set *all, const char *by)
  * are held back. */
 static void note_no_room(const struct pending_item *o)
 {
-    if (o->target->too_large == 0 || o->size < o->target->too_large) {
-        o->target->too_large = o->size;
+    if (o->destination->too_large == 0 || o->size < o->destination->too_large) {
+        o->destination->too_large = o->size;
     }
 }
 
@@ -162,7 +163,7 @@ static enum obstacle cause_of(struct pending_item *o)
     if (!has_source(o, hex)) {
         return OBSTACLE_NO_TRACKER;
     }
-    cause = pending_attempt_disk_cause(o);
+    cause = item_facts_disk_obstacle(o);
     return cause != OBSTACLE_NONE ? cause : holder_cause(o, hex);
 }
 
@@ -173,7 +174,7 @@ static void refresh(const struct pending_item *o, struct map *asked)
     struct core *c = o->all->core;
 
     if (o->cause == OBSTACLE_AWAY) {
-        (void)pending_target_is_fresh(o->target,
+        (void)pending_target_is_fresh(o->destination,
                                       loop_now_ms(c->loop) - RETRY_MS / 2);
     } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
         return;
@@ -292,8 +293,9 @@ static struct pending_item *next_small(const struct pending_author *a)
     uint64_t key[2];
     size_t count = 0;
 
-    while (o != NULL && o->size <= PENDING_SHUFFLED && o->is_followed &&
-           !o->is_moved && count < PENDING_WINDOW_SMALL) {
+    while (o != NULL && o->size <= PENDING_SHUFFLED &&
+           o->traits->needs_admission && !o->is_moved &&
+           count < PENDING_WINDOW_SMALL) {
         choices[count++] = o;
         o = TAILQ_NEXT(o, author_link);
     }

@@ -176,6 +176,11 @@ bool transfer_choice_is_abandoned(const struct transfer *t, bool is_interrupted)
     return is;
 }
 
+bool transfer_choice_gives_way(const struct transfer *t)
+{
+    return t->gives_way;
+}
+
 void transfer_choice_give_way(struct transfer *t)
 {
     t->gives_way = true;

@@ -51,6 +51,7 @@ bool transfer_choice_is_abandoned(const struct transfer *t,
 
 /* Have such a download discarded when another copy takes over its role. */
 void transfer_choice_give_way(struct transfer *t);
+bool transfer_choice_gives_way(const struct transfer *t);
 
 /* Reduce it to its finished files and `files`, which is NULL if an update
  * follows. Returns whether that has dropped any. */

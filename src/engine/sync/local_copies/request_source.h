@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT */
+/* request_source: who asks for a download, and how their requests differ. Other
+ * code reads a request's traits, never its source. */
+#ifndef P2P_ENGINE_REQUEST_SOURCE_H
+#define P2P_ENGINE_REQUEST_SOURCE_H
+
+#include <stdbool.h>
+
+enum request_source {
+    SOURCE_GET,
+    SOURCE_LINK, /* for a guest who asks for files that are not here */
+    SOURCE_RULE, /* a follow rule, also with --once */
+};
+
+struct source_traits {
+    /* Files and copies that the user has deleted are downloaded again. */
+    bool restores_deleted;
+    /* The request is stored, and so survives a restart. */
+    bool is_stored;
+    /* It goes on with the next version when its own is replaced. */
+    bool takes_next_version;
+    /* Its result goes into a notice, and a failure stays listed. */
+    bool reports_itself;
+    /* It may move the main role to its destination, or make a copy beside the
+     * main one. */
+    bool chooses_role;
+    /* A rule gives the new copy's path, after checking consent and --max. */
+    bool needs_admission;
+    /* Its selection was typed for it: mistakes in it are reported, and the
+     * files that it selects must exist. */
+    bool has_typed_selection;
+    /* Its --only becomes a part of the copy's selection. */
+    bool keeps_selection;
+};
+
+const struct source_traits *request_source_traits(enum request_source source);
+
+#endif /* P2P_ENGINE_REQUEST_SOURCE_H */

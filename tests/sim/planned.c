@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: MIT */
+/* planned: a request starts or joins a download only as the planner has just
+ * said. Nothing in between may override it. */
+#include "config.h"
+
+#include "engine/sync/local_copies/plan_step.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_ask.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "sim/sim.h"
+
+WRAP(plan_step);
+WRAP(transfer_download);
+WRAP(transfer_wait_for);
+
+static struct copy_step last;
+static struct index_key last_copy; /* of a STEP_JOIN */
+
+struct copy_step wrap_plan_step(const struct item_facts *f)
+{
+    last = real_plan_step(f);
+    if (last.kind == STEP_JOIN) {
+        last_copy = last.copy->key;
+    }
+    return last;
+}
+
+static void take_step(enum step_kind kind, bool matches)
+{
+    if (last.kind != kind || !matches) {
+        sim_fail("the planner has said '%s', but the engine does '%s'%s",
+                 plan_step_name(last.kind), plan_step_name(kind),
+                 matches ? "" : " with another copy or role");
+    }
+    last.kind = STEP_WAIT;
+}
+
+struct index_key wrap_transfer_download(struct core *c, struct item_record *r,
+                                        struct pending_item *o,
+                                        uint64_t request)
+{
+    take_step(STEP_DOWNLOAD, (r->role == INDEX_MAIN) == last.is_main &&
+                                 r->claim == last.later_claim);
+    return real_transfer_download(c, r, o, request);
+}
+
+void wrap_transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
+                            uint64_t request)
+{
+    if (ask->order != NULL) {
+        take_step(STEP_JOIN,
+                  index_key_equal(&transfer_row(t)->key, &last_copy));
+    }
+    real_transfer_wait_for(t, ask, request);
+}
