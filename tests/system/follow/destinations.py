@@ -154,6 +154,24 @@ def renamed(lab: Lab, anna: Client, bob: Client) -> None:
           'the new name ends the failure, whatever other copies have')
 
 
+def saved_under_another_name(lab: Lab, anna: Client, bob: Client) -> None:
+    into = Path(lab.path('data'))
+    into.mkdir()
+    names = {'minutes.txt': 'minutes (March).txt', 'a--b.txt': 'a--b.old'}
+    for month in 'March', 'April':
+        for name, saved in names.items():
+            source = Path(lab.path(name))
+            source.write_text('%s of %s' % (name, month))
+            version = anna.do('upload_file %s club' % source)[0]['hash']
+            wait_for(lambda n=name, v=version: listed(bob).get(n, {}).get('hash') == v, name)
+            if month == 'March':
+                bob.do('get club %s "%s"' % (name, into / saved))
+    once(bob, str(into))
+    for name, saved in names.items():
+        check((into / saved).read_text().endswith('March'), '%s stays as it was' % saved)
+        check((into / name).read_text().endswith('April'), '%s is the newest' % name)
+
+
 def cleaned(lab: Lab, anna: Client, bob: Client) -> None:
     source, data = lab.path('source'), lab.path('data')
     publish(lab, anna, bob, DATASET)
@@ -293,4 +311,4 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 run(lambda: run_parts(beside_an_archive, job_first, job_running, small_job,
                       skipped_by_the_rule, foreign_selection, cleaned, emptied_job,
                       renamed, swapped, dotted, get_elsewhere, restored_outside, repeated,
-                      makefile))
+                      saved_under_another_name, makefile))

@@ -51,6 +51,33 @@ static bool may_be_served(const struct index_row *row)
            (may_be_shortened || strstr(row->name, NAME_FOLD_SEPARATOR) != NULL);
 }
 
+/* A copy that the user has saved under another name is not the rule's. */
+static bool is_at_top(const struct follow_rule *r, const struct index_row *row)
+{
+    if (strcmp(row->directory, r->directory) != 0) {
+        return false;
+    }
+    return row->has_own_name ||
+           follow_place_has_given(profile_db(r->all->core->profile),
+                                  r->directory, row->file_name);
+}
+
+/* Whether the first component of `relative` is the name that a rule would give
+ * the item of `m`, or one that a rule has given instead. */
+static bool has_top_name(const struct follow_rule *r, const struct manifest *m,
+                         const char *relative)
+{
+    char *usual = follow_place_top_name(m);
+    char *top = mem_strndup(relative, strcspn(relative, "/"));
+    const bool has = strcmp(top, usual) == 0 ||
+                     follow_place_has_given(profile_db(r->all->core->profile),
+                                            r->directory, top);
+
+    free(top);
+    free(usual);
+    return has;
+}
+
 /* Whether a single file whose name may stand for a served path is in its tree.
  * `get` saves such a file under that name, in any directory. */
 static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
@@ -60,9 +87,10 @@ static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
     bool is = strchr(relative, '/') != NULL && strcmp(name, row->name) == 0;
     struct manifest *m = is ? NULL : transfer_read_manifest(r->all->core, row);
 
-    if (m != NULL) { /* names on the way may be escaped, or have a member's */
-        is = m->served_path != NULL ? follow_place_is_at(m, relative)
-                                    : strchr(relative, '/') == NULL;
+    if (m != NULL && m->served_path == NULL) {
+        is = is_at_top(r, row);
+    } else if (m != NULL) { /* names on the way may be escaped */
+        is = follow_place_is_at(m, relative) && has_top_name(r, m, relative);
     }
     manifest_free(m);
     free(name);
@@ -70,7 +98,7 @@ static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
 }
 
 /* Whether `row` lies where the rule would put it, or is the directory itself.
- * A name such as "notes (bob)" is one that a rule gives. */
+ */
 static bool is_in_directory(const struct follow_rule *r,
                             const struct index_row *row)
 {
@@ -85,8 +113,7 @@ static bool is_in_directory(const struct follow_rule *r,
     } else if (may_be_served(row)) {
         is = is_in_tree(r, row, rest + (*rest == '/'));
     } else {
-        is = strcmp(row->directory, r->directory) == 0 &&
-             (row->has_own_name || strstr(row->file_name, " (") != NULL);
+        is = is_at_top(r, row);
     }
     free(path);
     return is;

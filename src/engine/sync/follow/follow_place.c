@@ -263,6 +263,17 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
                          p->directory, second);
 }
 
+bool follow_place_has_given(struct profiledb *db, const char *directory,
+                            const char *name)
+{
+    char *key = mem_printf("top %s/%s", directory, name);
+    const int rv =
+        profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), NULL, NULL);
+
+    free(key);
+    return rv == 0;
+}
+
 static const char *path_of(const struct manifest *m)
 {
     return m->served_path != NULL ? m->served_path : naming_usual(m);

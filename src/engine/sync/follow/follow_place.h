@@ -49,6 +49,11 @@ int follow_place_prepare(struct profiledb *db, const struct manifest *m,
  * below the rule's directory. */
 bool follow_place_is_at(const struct manifest *m, const char *relative);
 
+/* Whether a rule has given this name in its `directory` to an item, such as
+ * "notes (bob).txt". It reads only the profile. */
+bool follow_place_has_given(struct profiledb *db, const char *directory,
+                            const char *name);
+
 /* The name that a new item gets in the rule's directory, unless it is taken.
  * The caller frees it. */
 char *follow_place_top_name(const struct manifest *m);
