@@ -589,7 +589,7 @@ static char *trouble_of(struct core *c, const struct catalog_file *f)
     char *why = NULL;
 
     if (held != NULL) {
-        const enum transfer_state state = copy_state(c, held);
+        const enum transfer_state state = copy_shown_state(c, held);
 
         if (state == TRANSFER_CHECKING) {
             why = mem_strdup(_("it may have changed, and is being checked"));

@@ -400,7 +400,7 @@ static int judge_wait(const struct websource *s, int64_t waited_ms)
         (obstacle == OBSTACLE_NO_HOLDER && !has_seeder)) {
         return futile;
     }
-    if (lacks_seeder(s, copy_state(c, held)) &&
+    if (lacks_seeder(s, copy_shown_state(c, held)) &&
         waited_ms >= WEBSOURCE_SEEDER_MS) {
         return P2P_ETIMEDOUT;
     }

@@ -117,6 +117,14 @@ enum transfer_state copy_state(struct core *c, const struct index_row *row)
     return t != NULL ? transfer_state(t) : judge_row(c, row).state;
 }
 
+enum transfer_state copy_shown_state(struct core *c,
+                                     const struct index_row *row)
+{
+    const struct transfer *t = copy_shown_transfer(row);
+
+    return t != NULL ? transfer_shown_state(t) : copy_state(c, row);
+}
+
 enum obstacle copy_obstacle(struct core *c, const struct index_row *row)
 {
     const struct transfer *t = copy_shown_transfer(row);

@@ -11,8 +11,11 @@ struct core;
 struct index_row;
 struct transfer;
 
-/* These two build no text, so they are cheap enough for decisions. */
+/* These build no text, so they are cheap enough for decisions. The second also
+ * shows a running download as waiting if it has no peer, or as queued. */
 enum transfer_state copy_state(struct core *c, const struct index_row *row);
+enum transfer_state copy_shown_state(struct core *c,
+                                     const struct index_row *row);
 enum obstacle copy_obstacle(struct core *c, const struct index_row *row);
 
 struct copy_description copy_describe(struct core *c,

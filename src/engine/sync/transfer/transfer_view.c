@@ -412,7 +412,7 @@ char *transfer_stopped_text(const struct transfer *t)
 }
 
 /* Loading with nobody to load from is waiting. */
-static enum transfer_state shown_state(const struct transfer *t)
+enum transfer_state transfer_shown_state(const struct transfer *t)
 {
     if (transfer_is_in(t, STAGE_LOADING) &&
         (swarm_awaits_resume(&t->loaded) ||
@@ -478,7 +478,7 @@ struct copy_description transfer_describe(const struct transfer *t)
     const struct swarm_stats loaded = transfer_swarm_stats(t);
     const uint64_t unrecorded = (uint64_t)count_unrecorded(t, &loaded) *
                                 t->record->manifest->piece_length;
-    struct copy_description d = {.state = shown_state(t),
+    struct copy_description d = {.state = transfer_shown_state(t),
                                  .obstacle = transfer_why_obstacle(t),
                                  .size = transfer_sum(t).bytes,
                                  .have = bytes_done(t)};
@@ -583,7 +583,7 @@ void transfer_add_names(const struct transfer *t,
 
 void transfer_fill_file(const struct transfer *t, struct row_file *row)
 {
-    row->state = shown_state(t);
+    row->state = transfer_shown_state(t);
     row->have = transfer_sum(t).bytes_here;
     row->files_here = row->is_directory ? transfer_sum(t).files_here : 0;
 }

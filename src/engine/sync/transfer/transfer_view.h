@@ -97,6 +97,7 @@ char *transfer_parked_text(int code, const char *why);
 /* For who stops waiting for it: what is there, where, and how to go on; free().
  */
 char *transfer_stopped_text(const struct transfer *t);
+enum transfer_state transfer_shown_state(const struct transfer *t);
 struct copy_description transfer_describe(const struct transfer *t);
 bool transfer_has_decayed(const struct transfer *t); /* it has bit rot */
 

@@ -721,8 +721,9 @@ static void tell(struct transfer *t, const char *why, int64_t seen)
 /* Why it stands still; free(), or NULL when it does not. */
 static char *why_still(const struct transfer *t)
 {
-    return transfer_state(t) == TRANSFER_WAITING ? transfer_describe(t).reason
-                                                 : NULL;
+    return transfer_shown_state(t) == TRANSFER_WAITING
+               ? transfer_describe(t).reason
+               : NULL;
 }
 
 static void on_members(void *arg, int code, const char *text, json_t *result)
