@@ -261,7 +261,7 @@ static void learn(struct model_request *r, struct model_copy *c,
         r->progress.has_manifest = true;
         break;
     default:
-        r->facts.has_file_name = true;
+        r->facts.names_file = true;
     }
 }
 
@@ -274,7 +274,7 @@ static void take_path(struct model_request *r, unsigned path)
         r->has_checked_destination = false;
     }
     r->path = path;
-    r->facts.has_file_name = true;
+    r->facts.names_file = true;
 }
 
 static void take_step(struct model *m, struct model_request *r)
@@ -369,7 +369,7 @@ static void add_request(struct model *m, enum copy_target target, unsigned path)
                   .serial = WANTED,
                   .has_command = !is_of_rule,
                   .is_pinned = is_of_rule,
-                  .has_file_name = is_of_rule && m->copies[path].version != 0},
+                  .names_file = is_of_rule && m->copies[path].version != 0},
         .progress = {.is_listed = true,
                      .claim = target == TARGET_EXACT_SECONDARY
                                   ? ITEM_CLAIM_NONE

@@ -59,7 +59,7 @@ static void admission_free(void *arg)
     struct admission *a = arg;
 
     if (a->item != NULL) {
-        a->item->admitted_item = NULL;
+        a->item->admission_slot = NULL;
     }
     manifest_free(a->manifest);
     manifest_free(a->base);
@@ -337,7 +337,7 @@ static void admit(void *item, const struct pending_admission *w,
         .cb = cb,
         .arg = arg};
     memcpy(a->author, i->by, sizeof a->author);
-    follow_rule_watch_order(i, &a->item);
+    follow_rule_watch_request(i, &a->item);
     set_owner(&a->place, i->rule, l);
     a->place.has_namesake = has_namesake(c->index, &a->place, m);
     if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&

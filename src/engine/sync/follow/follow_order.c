@@ -137,17 +137,14 @@ static void note_end(struct follow_item *i, int code, const char *why)
     }
 }
 
-/* A superseded request has not failed: the rule waits for the other one. If
- * that is a rule's too, its selection wins, or each would undo the other's for
- * ever. */
+/* A superseded request has not failed: the rule waits for the other one. */
 static void on_result(void *item, struct pending_result result)
 {
     struct follow_item *i = item;
 
-    follow_rule_release_order(i);
+    follow_rule_release_request(i);
     if (result.is_superseded) {
         i->rule->is_counted = false;
-        i->needs_selection &= !result.is_superseded_by_rule;
     } else {
         note_end(i, has_met_edit(i, result.code) ? 0 : result.code, result.why);
     }
@@ -213,6 +210,43 @@ static const struct manifest *find_reselected(const struct follow_item *i,
     return t != NULL ? transfer_manifest(t) : NULL;
 }
 
+static bool is_for_same_copy(const struct follow_item *a,
+                             const struct follow_item *b)
+{
+    if (memcmp(a->hash, b->hash, INDEX_HASH) != 0 ||
+        a->is_secondary != b->is_secondary) {
+        return false;
+    }
+    return !a->is_secondary ||
+           strcmp(a->rule->directory, b->rule->directory) == 0;
+}
+
+/* If two rules ask for one copy, the later selection wins. Otherwise they would
+ * undo each other's selection for ever. Call it before the request is made,
+ * which may end the other one. */
+static void overrule_others(const struct follow_item *i)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &i->rule->all->rules, link)
+    {
+        struct follow_item *other =
+            r != i->rule ? follow_rule_requesting(r, i->by, i->name) : NULL;
+
+        if (other != NULL && is_for_same_copy(i, other)) {
+            other->needs_selection = false;
+        }
+    }
+}
+
+static bool submit(struct follow_item *i, const struct pending_request *w,
+                   const struct catalog_file *f, struct err *e)
+{
+    overrule_others(i);
+    i->request = pending_enqueue(i->rule->all->core, w, f, e);
+    return i->request != NULL;
+}
+
 static void note_order(struct follow_item *i, const struct catalog_file *f,
                        const struct index_row *held)
 {
@@ -241,8 +275,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     if (m != NULL && held->lacks_consent && !r->takes_hidden &&
         pending_hidden_needs_consent(m, r->words)) {
         follow_order_ask_consent(i);
-    } else if ((i->request = pending_enqueue(r->all->core, &w, f, &e)) ==
-               NULL) {
+    } else if (!submit(i, &w, f, &e)) {
         follow_order_fail(i, FOLLOW_FAILED, e.text);
     } else {
         note_order(i, f, held);

@@ -64,15 +64,6 @@ static uint64_t count_kept(struct follow_rule *r, const struct index_row *row,
     return bytes;
 }
 
-static const struct follow_item *find_ordering(struct follow_rule *r,
-                                               const struct index_row *row)
-{
-    const struct follow_item *i =
-        follow_rule_item(r, row->by, row->name, false);
-
-    return i != NULL && follow_rule_has_order(i) ? i : NULL;
-}
-
 /* The item that has ordered the download of `row`, or NULL. For a main copy it
  * may be another rule's. */
 static const struct follow_item *find_orderer(struct follow_rule *r,
@@ -81,11 +72,12 @@ static const struct follow_item *find_orderer(struct follow_rule *r,
     struct follow_rule *other;
 
     if (row->role != INDEX_MAIN) {
-        return find_ordering(r, row);
+        return follow_rule_requesting(r, row->by, row->name);
     }
     TAILQ_FOREACH(other, &r->all->rules, link)
     {
-        const struct follow_item *i = find_ordering(other, row);
+        const struct follow_item *i =
+            follow_rule_requesting(other, row->by, row->name);
 
         if (i != NULL && !i->is_secondary &&
             memcmp(i->hash, row->hash, INDEX_HASH) == 0) {

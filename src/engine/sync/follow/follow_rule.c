@@ -141,28 +141,40 @@ bool follow_rule_has_order(const struct follow_item *i)
     return i->request != NULL;
 }
 
-void follow_rule_watch_order(struct follow_item *i, struct follow_item **slot)
+struct follow_item *follow_rule_requesting(struct follow_rule *r,
+                                           const char *by, const char *name)
 {
-    if (i->admitted_item != NULL) {
-        *i->admitted_item = NULL;
+    struct follow_item *i = NULL;
+
+    if (map_count(r->items) > 0 &&
+        (r->name == NULL || strcmp(r->name, name) == 0)) {
+        i = follow_rule_item(r, by, name, false);
     }
-    i->admitted_item = slot;
+    return i != NULL && follow_rule_has_order(i) ? i : NULL;
+}
+
+void follow_rule_watch_request(struct follow_item *i, struct follow_item **slot)
+{
+    if (i->admission_slot != NULL) {
+        *i->admission_slot = NULL;
+    }
+    i->admission_slot = slot;
     if (slot != NULL) {
         *slot = i;
     }
 }
 
-void follow_rule_release_order(struct follow_item *i)
+void follow_rule_release_request(struct follow_item *i)
 {
     i->request = NULL;
-    follow_rule_watch_order(i, NULL);
+    follow_rule_watch_request(i, NULL);
 }
 
 void follow_rule_cancel_order(struct follow_item *i)
 {
     if (follow_rule_has_order(i)) {
         pending_cancel(i->request);
-        follow_rule_release_order(i);
+        follow_rule_release_request(i);
         i->rule->is_counted = false;
     }
 }

@@ -24,9 +24,9 @@ struct follow_item {
     enum follow_state state;
     struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
-    struct pending_item *request;       /* its download; or NULL */
-    struct follow_item **admitted_item; /* see follow_rule_watch_order() */
-    uint64_t cost;                      /* bytes counted against --max */
+    struct pending_item *request;        /* its download; or NULL */
+    struct follow_item **admission_slot; /* see follow_rule_watch_request() */
+    uint64_t cost;                       /* bytes counted against --max */
     uint64_t held_size; /* size of the copy that the update replaces */
     /* When the item became FOLLOW_WANTED, and when to examine it again (0: not
      * scheduled). */
@@ -219,12 +219,17 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
 void follow_rule_touch(struct follow_item *i);
 /* Whether the item's own download is pending or running. */
 bool follow_rule_has_order(const struct follow_item *i);
+/* The rule's item if that is so, or else NULL. */
+struct follow_item *follow_rule_requesting(struct follow_rule *r,
+                                           const char *by, const char *name);
+
 /* For a job that checks that download: `*slot` is the item until the download
  * ends, and then NULL. A NULL `slot` only clears the previous one. */
-void follow_rule_watch_order(struct follow_item *i, struct follow_item **slot);
+void follow_rule_watch_request(struct follow_item *i,
+                               struct follow_item **slot);
 
 /* That download has ended. */
-void follow_rule_release_order(struct follow_item *i);
+void follow_rule_release_request(struct follow_item *i);
 
 /* Cancel that download if it is pending. A running one goes on by itself. */
 void follow_rule_cancel_order(struct follow_item *i);

@@ -715,7 +715,7 @@ static void note_removal(struct core *c, const struct index_row *row)
 }
 
 /* A file that is only forgotten stays, which a running --once must know. */
-static void note_staying(struct core *c, const struct index_row *row)
+static void note_file(struct core *c, const struct index_row *row, bool stays)
 {
     char *path = mem_join(row->directory, row->file_name);
     const struct follow_rule *r;
@@ -723,7 +723,7 @@ static void note_staying(struct core *c, const struct index_row *row)
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
         if (r->start != NULL) {
-            path_survey_add_file(r->start, path);
+            path_survey_note_file(r->start, path, stays);
         }
     }
     free(path);
@@ -736,9 +736,7 @@ static void decline(struct core *c, const struct index_row *row,
         return;
     }
     follow_rule_decline_copy(c, row);
-    if (command->kind != COMMAND_REMOVE && !row->is_away) {
-        note_staying(c, row);
-    }
+    note_file(c, row, command->kind != COMMAND_REMOVE && !row->is_away);
     note_removal(c, row);
 }
 

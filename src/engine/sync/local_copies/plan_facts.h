@@ -35,13 +35,13 @@ struct request_facts {
     bool has_command;    /* a command waits for its result */
     bool is_interactive; /* it may override an abandoned download */
     bool is_pinned;      /* it wants this version, not the newest */
-    bool has_file_name;  /* and not just a directory */
+    bool names_file;     /* and not just a directory */
     bool has_only, has_exclude, has_selection_changes;
     bool keeps, adopts, updates_original;
-    /* An item that was shared anew goes to a script's own directory, and does
-     * not update an older copy. The first asks, and the second is the answer.
-     */
-    bool asks_lineage, is_shared_anew;
+    /* It comes from a script. If the item was shared anew, it then goes to the
+     * script's own directory, and does not update an older copy. */
+    bool asks_lineage;
+    bool is_shared_anew;
 };
 
 /* What the request's steps have achieved so far. */
@@ -60,7 +60,8 @@ struct request_progress {
 struct copy_facts {
     struct index_key key;
     uint64_t serial;
-    unsigned item, path; /* equal numbers mean the same item, or path */
+    unsigned item,
+        path; /* equal for one item, and for main copies at one path */
     bool is_main, is_incomplete, is_paused, is_away, is_unreadable;
     bool is_original, is_own_original, is_folder, has_selection;
 
@@ -69,14 +70,15 @@ struct copy_facts {
     bool is_in_destination; /* in its directory */
     bool has_file_name;     /* the one that it names, if any */
     bool has_asked_name;    /* that one, or else the item's own */
+    /* The same three, for the path that was chosen for a new copy. */
     bool is_in_chosen_directory, has_chosen_name, has_asked_chosen_name;
     bool was_forgotten; /* by an earlier step for it */
 
     /* Follow rules, and other commands. */
     bool has_rule;
-    bool
-        is_outside_rules; /* the destination is in no stored rule's directory */
-    bool is_locked;       /* a share or another writer has its files */
+    /* Stored rules cover its item, but not the request's destination. */
+    bool is_outside_rules;
+    bool is_locked; /* a share or another writer has its files */
     bool has_waiting_writer;
 
     /* Its transfer. */

@@ -237,7 +237,7 @@ static void update(struct plan *p, const struct copy_facts *base)
     const struct copy_facts *elsewhere =
         base->is_main ? plan_target_current(p->facts) : NULL;
 
-    if (!plan_target_is_at_destination(base) || !p->request->has_file_name) {
+    if (!plan_target_is_at_destination(base) || !p->request->names_file) {
         take(p, STEP_TAKE_PATH, base);
     } else if (elsewhere == NULL) {
         download(p, base);
@@ -587,7 +587,7 @@ const char *plan_step_name(enum step_kind kind)
         [STEP_GIVE_WAY] = "replace the abandoned download",
         [STEP_DEMOTE] = "make a copy secondary",
         [STEP_FORGET] = "forget a copy",
-        [STEP_JOIN] = "it is in place already",
+        [STEP_JOIN] = "wait for the existing copy",
         [STEP_DOWNLOAD] = "download it",
         [STEP_DEFER] = "defer",
         [STEP_REFUSE] = "refuse",

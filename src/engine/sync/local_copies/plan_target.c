@@ -156,7 +156,7 @@ const struct copy_facts *plan_target_main(const struct item_facts *f)
 
 /* ---- Copies at the destination ------------------------------------------ */
 
-static bool is_backup_there(const struct copy_facts *copy)
+static bool is_secondary_there(const struct copy_facts *copy)
 {
     return !copy->is_main && copy->is_in_destination && copy->has_asked_name;
 }
@@ -176,7 +176,7 @@ const struct copy_facts *plan_target_secondary(const struct item_facts *f)
     }
     FOR_EACH_COPY(copy, f)
     {
-        if (!is_backup_there(copy)) {
+        if (!is_secondary_there(copy)) {
             continue;
         }
         if (copy->is_of_item && f->progress.is_listed) {
@@ -193,7 +193,7 @@ static const struct copy_facts *find_exact(const struct item_facts *f)
 {
     const struct copy_facts *best = NULL;
 
-    if (!f->progress.is_listed || !f->request.has_file_name) {
+    if (!f->progress.is_listed || !f->request.names_file) {
         return NULL;
     }
     FOR_EACH_COPY(copy, f)

@@ -208,7 +208,7 @@ void path_survey_find_file(struct path_survey *s, const char *path)
         return;
     }
     if (lstat(path, &st) == 0 || (errno != ENOENT && errno != ENOTDIR)) {
-        path_survey_add_file(s, path);
+        path_survey_note_file(s, path, true);
     }
 }
 
@@ -219,9 +219,13 @@ const char *path_survey_root(const struct path_survey *s)
     return s->root;
 }
 
-void path_survey_add_file(struct path_survey *s, const char *path)
+void path_survey_note_file(struct path_survey *s, const char *path, bool exists)
 {
-    (void)map_put_text(s->files, path, s);
+    if (exists) {
+        (void)map_put_text(s->files, path, s);
+    } else {
+        (void)map_remove_text(s->files, path);
+    }
 }
 
 static enum path_verdict judge(const struct known_directory *k, int64_t ns)

@@ -32,9 +32,10 @@ void path_survey_run(struct path_survey *s, struct profiledb *db);
 const char *path_survey_root(const struct path_survey *s);
 
 /* Note whether a file that has no row lies at `path`. The first looks, and so
- * blocks; the second knows that it does. */
+ * blocks; the second is told. */
 void path_survey_find_file(struct path_survey *s, const char *path);
-void path_survey_add_file(struct path_survey *s, const char *path);
+void path_survey_note_file(struct path_survey *s, const char *path,
+                           bool exists);
 
 /* The verdict on such a file, which was there at `ns`, a time since 1970. */
 enum path_verdict path_survey_judge_file(const struct path_survey *s,

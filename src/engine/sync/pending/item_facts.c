@@ -54,7 +54,7 @@ static struct request_facts describe_request(const struct pending_item *o)
         .has_command = o->request != 0,
         .is_interactive = o->is_interactive,
         .is_pinned = o->is_pinned,
-        .has_file_name = o->file_name != NULL,
+        .names_file = o->file_name != NULL,
         .has_only = o->only != NULL,
         .has_exclude = selection_has(o->filter, SELECT_EXCLUDE, NULL),
         .has_selection_changes = o->filter != NULL,
@@ -238,6 +238,8 @@ static bool has_same_item(const struct index_row *a, const struct index_row *b)
            strcmp(a->group_id, b->group_id) == 0;
 }
 
+/* An item may have thousands of secondary copies, whose paths nobody compares.
+ */
 static void number_copy(const struct gathering *g, unsigned n)
 {
     struct copy_facts *copy = &g->facts->copies[n];
@@ -246,7 +248,8 @@ static void number_copy(const struct gathering *g, unsigned n)
     while (!has_same_item(g->rows[copy->item], row)) {
         copy->item++;
     }
-    while (!index_is_at(g->rows[copy->path], row->directory, row->file_name)) {
+    while (copy->is_main &&
+           !index_is_at(g->rows[copy->path], row->directory, row->file_name)) {
         copy->path++;
     }
 }
@@ -341,7 +344,8 @@ static bool had_copy(const struct pending_item *o, const struct index_row *row,
                           NULL) == 0;
 }
 
-/* This touches the copy's disk, so only after it has answered a check. */
+/* This touches the copy's disk. So it is done only for the copy that the
+ * request means, and not once a check has found that disk absent. */
 static void compare_paths(const struct gathering *g,
                           const struct index_row *row, struct copy_facts *copy)
 {
@@ -447,10 +451,13 @@ void item_facts_gather(const struct pending_item *o, struct item_facts *out)
     add_copies(&g);
     describe_destination(o, out);
     if (o->attempt != NULL && o->attempt->turn.is_planning) {
-        for (size_t n = 0; n < out->copy_count; n++) {
-            if (out->copies[n].has_verdict) {
-                examine_copy(&g, g.rows[n], &out->copies[n]);
-            }
+        const struct copy_facts *meant =
+            plan_target_copy(out, out->progress.claim);
+
+        if (meant != NULL && meant->has_verdict) {
+            const ptrdiff_t n = meant - out->copies;
+
+            examine_copy(&g, g.rows[n], &out->copies[n]);
         }
         examine_destination(&g);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* item_facts: copies what the planner needs (plan_facts.h) out of the engine.
- * It changes nothing, and starts no work. */
+ * It changes nothing, and starts no work. For a named destination it may call
+ * stat() there, and on the copy that the request means. */
 #ifndef P2P_ENGINE_ITEM_FACTS_H
 #define P2P_ENGINE_ITEM_FACTS_H
 

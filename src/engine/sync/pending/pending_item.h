@@ -51,8 +51,8 @@ enum { PENDING_UNREADABLE_MAX = 3 };
 struct pending_turn {
     const struct group *group; /* once it is ready */
     bool is_planning;          /* the facts are gathered for a step */
-    bool is_checked;           /* the manifest has passed its checks */
-    bool has_path;             /* the attempt's `directory` is up to date */
+    bool has_valid_manifest;
+    bool has_path; /* the attempt's `directory` is up to date */
     struct index_key unreadable[PENDING_UNREADABLE_MAX];
     size_t unreadable_count;
 };

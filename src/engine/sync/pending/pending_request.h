@@ -22,10 +22,8 @@ struct pending_result {
     /* 0 on success; P2P_ECANCELED if the user has removed the download, or a
      * newer version has replaced it. */
     int code;
-    const char *why; /* or NULL */
-    /* Another request for the copy has taken its place; and that is a rule's.
-     */
-    bool is_superseded, is_superseded_by_rule;
+    const char *why;    /* or NULL */
+    bool is_superseded; /* another request for the copy has taken its place */
 };
 
 /* It may only record the result. The request's handle is no longer valid. */

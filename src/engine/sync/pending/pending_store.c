@@ -165,8 +165,21 @@ void pending_store_make_ready(struct pending_item *o)
     mem_set_string(&o->detail, NULL);
 }
 
+static void tell_owner(struct pending_item *o, struct pending_result result)
+{
+    pending_result_cb *on_result = o->on_result;
+    void *owner = o->owner;
+
+    o->on_result = NULL;
+    o->owner = NULL;
+    if (on_result != NULL) {
+        on_result(owner, result);
+    }
+}
+
 void pending_store_free(struct pending_item *o)
 {
+    tell_owner(o, (struct pending_result){.code = P2P_ECANCELED});
     leave_list(o);
     pending_target_unref(o->destination);
     end_attempt(o);
@@ -359,18 +372,6 @@ static void unstore(struct pending_item *o)
     o->is_stored = false;
 }
 
-static void tell_owner(struct pending_item *o, struct pending_result result)
-{
-    pending_result_cb *on_result = o->on_result;
-    void *owner = o->owner;
-
-    o->on_result = NULL;
-    o->owner = NULL;
-    if (on_result != NULL) {
-        on_result(owner, result);
-    }
-}
-
 void pending_store_drop(struct pending_item *o)
 {
     tell_owner(o, (struct pending_result){.code = P2P_ECANCELED});
@@ -492,10 +493,7 @@ static void replace_twin(struct pending_item *o)
     }
     unstore(twin);
     if (twin->request == 0) {
-        tell_owner(twin,
-                   (struct pending_result){.is_superseded = true,
-                                           .is_superseded_by_rule =
-                                               o->traits->needs_admission});
+        tell_owner(twin, (struct pending_result){.is_superseded = true});
         pending_store_free(twin);
     } else if (twin->list == PENDING_ASIDE) {
         /* The twin has lost its row, so nobody could resume it. */

@@ -62,7 +62,8 @@ void pending_store_hide(struct pending_item *o);
 /* Cancels `o` for good: tells its follower, deletes its row and its entry in
  * profile.db, and frees it. */
 void pending_store_drop(struct pending_item *o);
-/* Frees `o`, and touches neither the index nor profile.db. */
+/* Frees `o`, and tells an owner that still waits. It touches neither the index
+ * nor profile.db. */
 void pending_store_free(struct pending_item *o);
 void pending_store_free_attempt(struct pending_attempt *a);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* step: the functions that carry out the planner's steps (plan_step.h). They
- * decide nothing. Private to this folder. */
+ * choose no copy, but a step may find a lock taken or a manifest invalid.
+ * Private to this folder. */
 #ifndef P2P_ENGINE_STEP_H
 #define P2P_ENGINE_STEP_H
 

@@ -11,6 +11,10 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "util/log.h"
 
+/* In one turn. A plan needs fewer, unless a stored record contradicts its row.
+ */
+enum { STEPS_MAX = 32 };
+
 static step_fn *const steps[STEP_KINDS] = {
     [STEP_WAIT] = step_learn_wait,
     [STEP_OPEN] = step_learn_open,
@@ -65,11 +69,11 @@ static enum step_result take_step(struct pending_item *o,
         kept_set_choice(profile_db(o->all->core->profile),
                         plan->meant->key.copy, o->keep);
     }
-    if (plan->checks_manifest && !a->turn.is_checked &&
+    if (plan->checks_manifest && !a->turn.has_valid_manifest &&
         !step_refuse_check_manifest(&s)) {
         return STEP_RETURNED;
     }
-    a->turn.is_checked |= plan->checks_manifest;
+    a->turn.has_valid_manifest |= plan->checks_manifest;
     return steps[plan->kind](&s);
 }
 
@@ -79,7 +83,7 @@ void step_loop_run(struct pending_item *o, const struct group *ready)
 
     o->attempt->on_answer = step_loop_run;
     o->attempt->turn = (struct pending_turn){.group = ready};
-    while (result == STEP_DONE) {
+    for (int n = 0; n < STEPS_MAX && result == STEP_DONE; n++) {
         struct item_facts facts;
         struct copy_step plan;
 

@@ -161,7 +161,7 @@ static void inherit_consent(struct pending_item *o,
         o->takes_hidden && pending_hidden_needs_consent(old, NULL);
 }
 
-static int check_group_and_room(const struct running_step *s)
+static int check_group_and_capacity(const struct running_step *s)
 {
     const struct pending_item *o = s->request;
     struct pending_attempt *a = o->attempt;
@@ -198,7 +198,7 @@ bool step_refuse_check_manifest(const struct running_step *s)
         pending_hidden_refuse(o, a->manifest, s->base)) {
         return false;
     }
-    if (check_group_and_room(s) < 0 ||
+    if (check_group_and_capacity(s) < 0 ||
         pending_selection_choose(o, a->manifest, s->base, &files, &a->err) <
             0) {
         pending_selection_warn(o, a->manifest);
