@@ -18,6 +18,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/pending/pending_store.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/pending/pending.h"
@@ -108,7 +109,7 @@ void path_look(struct core *c, struct index_row *row, path_look_cb cb,
 {
     (void)c;
     (void)row;
-    cb(arg, PLACE_HERE, NULL);
+    cb(arg, PATH_HERE, NULL);
 }
 
 void path_look_if(struct core *c, struct index_row *row, bool looks_inside,

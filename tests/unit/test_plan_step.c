@@ -230,14 +230,14 @@ static void forget(struct model_request *r, struct model_copy *c, unsigned path)
 }
 
 static void learn(struct model_request *r, struct model_copy *c,
-                  const struct copy_step *step)
+                  enum step_kind kind, unsigned path)
 {
-    switch (step->kind) {
+    switch (kind) {
     case STEP_OPEN:
         c->is_open = true;
         break;
     case STEP_CHECK_PATH:
-        r->looked = (int)step->copy->path;
+        r->looked = (int)path;
         break;
     case STEP_CHECK_PATH_AGAIN:
         r->progress.absences++;
@@ -295,7 +295,7 @@ static void take_step(struct model *m, struct model_request *r)
     } else if (step.kind == STEP_TAKE_PATH) {
         take_path(r, path);
     } else if (step.kind < STEP_GIVE_WAY) {
-        learn(r, c, &step);
+        learn(r, c, step.kind, path);
     } else if (step.kind == STEP_GIVE_WAY) {
         c->gives_way = true;
     } else if (step.kind == STEP_DEMOTE) {

@@ -19,7 +19,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -447,7 +447,7 @@ void path_look(struct core *c, struct index_row *row, path_look_cb cb,
 {
     (void)c;
     (void)row;
-    cb(arg, PLACE_HERE, NULL);
+    cb(arg, PATH_HERE, NULL);
 }
 
 struct storage_stamp location_row_stamp(const struct index_row *row)

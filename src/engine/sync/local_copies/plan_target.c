@@ -5,10 +5,6 @@
 
 #include <string.h>
 
-#define FOR_EACH_COPY(copy, f)                        \
-    for (const struct copy_facts *copy = (f)->copies; \
-         (copy) < (f)->copies + (f)->copy_count; (copy)++)
-
 static const struct copy_facts *newer_of(const struct copy_facts *best,
                                          const struct copy_facts *copy)
 {
@@ -34,8 +30,9 @@ bool plan_target_is_at_destination(const struct copy_facts *copy)
 
 const struct copy_facts *plan_target_current(const struct item_facts *f)
 {
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->is_main && copy->has_wanted_version) {
             return copy;
         }
@@ -47,8 +44,9 @@ const struct copy_facts *plan_target_main_download(const struct item_facts *f)
 {
     const struct copy_facts *best = NULL;
 
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->is_main && copy->is_of_item && !copy->is_original) {
             best = newer_of(best, copy);
         }
@@ -91,8 +89,9 @@ const struct copy_facts *plan_target_older(const struct item_facts *f)
     const struct request_facts *r = &f->request;
     const struct copy_facts *best = NULL;
 
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (!may_update(r, copy)) {
             continue;
         }
@@ -128,8 +127,9 @@ static bool prefers_older(const struct request_facts *r,
 
 static const struct copy_facts *find_by_name(const struct item_facts *f)
 {
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->has_typed_name) {
             return copy;
         }
@@ -174,8 +174,9 @@ const struct copy_facts *plan_target_secondary(const struct item_facts *f)
     if (main_copy != NULL && main_copy == plan_target_older(f)) {
         return NULL;
     }
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (!is_secondary_there(copy)) {
             continue;
         }
@@ -196,8 +197,9 @@ static const struct copy_facts *find_exact(const struct item_facts *f)
     if (!f->progress.is_listed || !f->request.names_file) {
         return NULL;
     }
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->is_of_item && plan_target_is_at_destination(copy)) {
             best = newer_of(best, copy);
         }
@@ -238,8 +240,9 @@ const struct copy_facts *plan_target_copy(const struct item_facts *f,
     if (meant == NULL || !f->progress.is_listed) {
         return meant;
     }
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->has_wanted_version && copy->is_open &&
             memcmp(copy->key.copy, meant->key.copy, INDEX_HASH) == 0) {
             return copy;
@@ -252,8 +255,9 @@ const struct copy_facts *plan_target_in_the_way(const struct item_facts *f)
 {
     const struct copy_facts *secondary = NULL, *any = NULL;
 
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (!copy->is_of_item || !copy->is_in_chosen_directory) {
             continue;
         }
@@ -289,8 +293,9 @@ bool plan_target_spares_followed_copy(const struct item_facts *f)
 
 static bool has_main_copy(const struct item_facts *f)
 {
-    FOR_EACH_COPY(copy, f)
-    {
+    for (size_t n = 0; n < f->copy_count; n++) {
+        const struct copy_facts *copy = &f->copies[n];
+
         if (copy->is_main && (copy->has_wanted_version || copy->is_of_item)) {
             return true;
         }

@@ -450,7 +450,7 @@ void item_facts_gather(const struct pending_item *o, struct item_facts *out)
     g.named = out->progress.may_use_name ? find_named(o) : NULL;
     add_copies(&g);
     describe_destination(o, out);
-    if (o->attempt != NULL && o->attempt->turn.is_planning) {
+    if (g.rows != NULL && o->attempt != NULL && o->attempt->turn.is_planning) {
         const struct copy_facts *meant =
             plan_target_copy(out, out->progress.claim);
 

@@ -332,7 +332,9 @@ enum step_result step_change_download(const struct running_step *s)
         pending_attempt_refuse(o);
         return STEP_RETURNED;
     }
-    replace_selection(s, s->base, NULL);
+    if (s->base != NULL) {
+        replace_selection(s, s->base, NULL);
+    }
     if (s->base != NULL && !transfer_update_prepare(s->base->transfer)) {
         a->look = (struct pending_look){0}; /* the next try checks the path */
         return STEP_RETURNED;
