@@ -403,12 +403,10 @@ bool transfer_row_listing(struct core *c, const struct index_row *row,
     return false;
 }
 
-void transfer_row_fill(struct core *c, const struct index_row *row,
-                       struct row_transfer *out)
+struct copy_traffic copy_traffic(const struct index_row *row)
 {
-    (void)c;
     (void)row;
-    (void)out;
+    return (struct copy_traffic){0};
 }
 
 bool copy_is_unreadable(const struct index_row *row)
