@@ -12,6 +12,7 @@ CORRECTIONS: list[Correction] = []
 # Changes in which no random script differs, so they excuse nothing.
 # A phrase of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'count file data after compression': 'system/peers/compressed_blocks.py',
     'The first start converts the profile': 'system/compat/newer_format.py',
     'with an unknown key in its settings': 'system/tracker/tracker_signup.py',
     'an unknown key makes status exit': 'system/status/unknown_keys.py',
