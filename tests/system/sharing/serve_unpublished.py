@@ -3,13 +3,14 @@
 """A served file that was unpublished stays so until it leaves the directory, or is shared."""
 import itertools
 import shutil
+import signal
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, freeze, run, wait_for
 from linklib import write
 from placelib import listed
-from profilelib import change
+from profilelib import change, rows
 from publishlib import contents
 from statuslib import entries, restart, shell
 
@@ -190,5 +191,49 @@ def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
     check('menu' in listed(bob), 'until he shares it')
 
 
+def moved_while_off(lab: Lab, anna: Client, bob: Client) -> None:
+    """The server learns of the withdrawals only after the files have moved."""
+    top = serve(lab, bob)
+
+    def served() -> set[str]:
+        bob.start()
+        bob.do('serve %s club' % top)
+        bob.stop()
+        return set(listed(anna))
+
+    for name in 'shop/till', 'shop/key', 'plan':
+        write(top / name, name)
+    bob.do('serve %s club' % top)
+    bob.stop()
+    for name in 'office--pay', 'menu':
+        anna.do('unpublish club ' + name)
+    write((top / 'office').rename(top / 'staff') / 'pay', 'edited')
+    (top / 'menu').rename(top / 'dinner')
+    check(served() == {'staff--rota', 'shop--till', 'shop--key', 'plan'},
+          'its parent or the file itself has moved')
+    anna.do('unpublish club shop--key')
+    (top / 'shop').rename(top / 'old')
+    write(top / 'shop/key', 'another one')
+    check(served() == {'staff--rota', 'old--till', 'plan'}, 'another file has taken its path')
+
+
+def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
+    """The server withdraws the old name of a renamed file, and misses the answer."""
+    top = serve(lab, bob)
+    freeze(lab.tracker.process)
+    try:
+        (top / 'menu').rename(top / 'dinner')
+        wait_for(lambda: any(key.startswith(b'withdrawing ') for key in rows(bob, 'meta')),
+                 'the withdrawal to start')
+        bob.kill()
+    finally:
+        lab.tracker.process.send_signal(signal.SIGCONT)
+    anna.ask('unpublish club menu')  # in case the tracker has dropped the request
+    bob.start()
+    bob.do('serve %s club' % top)
+    check('dinner' in listed(anna), 'its own withdrawal holds nothing back')
+
+
 run(lambda: run_parts(namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced,
-                      among_others, by_admin, stays, never_sampled))
+                      among_others, by_admin, moved_while_off, own_withdrawal, stays,
+                      never_sampled))

@@ -29,6 +29,7 @@ enum {
     SAMPLE_DIRECTORIES = 64,
     HEAD_BYTES = 4096,
     TELLING_BYTES = 4, /* shorter files are often equal by chance */
+    NS_PER_S = 1000000000,
 };
 
 struct sampler {
@@ -211,6 +212,14 @@ static bool is_untouched(const struct stat *status,
            has_size(status, f);
 }
 
+/* An mtime that was taken from a manifest has only whole seconds. */
+static bool has_mtime(const struct storage_stamp *now,
+                      const struct sampled_file *f)
+{
+    return now->mtime_ns == f->ctime_ns ||
+           now->mtime_ns - now->mtime_ns % NS_PER_S == f->ctime_ns;
+}
+
 /* Whether `path` is still the sampled file. Inode numbers are reused, so the
  * file must also have existed when it was sampled. */
 static bool is_same_inode(int dir, const char *path, const struct stat *status,
@@ -221,7 +230,7 @@ static bool is_same_inode(int dir, const char *path, const struct stat *status,
 
     if (f->inode == 0) {
         storage_make_stamp(status, &now);
-        return has_size(status, f) && now.mtime_ns == f->ctime_ns;
+        return has_size(status, f) && has_mtime(&now, f);
     }
     if (status->st_ino != f->inode || is_untouched(status, f)) {
         return status->st_ino == f->inode;

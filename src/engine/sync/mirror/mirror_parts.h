@@ -85,6 +85,7 @@ struct mirror {
     struct map *names;   /* listed name -> running step of a new file */
     TAILQ_HEAD(, mirror_step) queue;
     unsigned running;
+    unsigned in_doubt; /* running steps whose item may have been unpublished */
     struct timer *retry, *trim, *release;
     int64_t planned_ms; /* when the last full scan was compared */
     int64_t asked_ms;   /* when a command last asked for a full scan */

@@ -9,6 +9,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog_paths.h"
+#include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -39,6 +40,7 @@ struct mirror_step {
     uint8_t hash[INDEX_HASH];      /* the file's current item, if `has_old` */
     bool has_file, has_old, is_running, is_hashed;
     bool is_decayed;
+    bool is_in_doubt; /* serve_unpublished_is_in_doubt() when it started */
     bool has_changed; /* the file changed again while the step ran */
     char *name;       /* its entry in the mirror's `names`, or NULL */
     uint64_t order;   /* from sharecmd_order(), or 0 */
@@ -83,6 +85,7 @@ static void step_detach(struct mirror_step *w)
     }
     if (w->is_running) {
         s->running--;
+        s->in_doubt -= w->is_in_doubt;
     } else {
         TAILQ_REMOVE(&s->queue, w, link);
     }
@@ -396,16 +399,6 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
     }
 }
 
-static void on_shared(void *arg, int code, const char *text)
-{
-    struct mirror_step *w = arg;
-
-    if (w->mirror != NULL) {
-        note_shared(w->mirror, w, code, text);
-    }
-    step_end(w);
-}
-
 static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
                              const struct index_row *old);
 
@@ -416,14 +409,38 @@ static const struct manifest *manifest_of(void *arg)
     return w->restored;
 }
 
+static void forget_item(struct mirror *s, struct index_row *row)
+{
+    serve_unpublished_set_withdrawing(s, row, false);
+    serve_renames_forget(s, row->hash);
+    transfer_pool_forget(s->core, row, 0);
+    s->is_count_stale = true;
+}
+
+/* Whether the tracker's refusal to restore the item shows that somebody else
+ * has withdrawn it. */
+static bool was_unpublished(struct mirror *s, const struct mirror_step *w,
+                            const struct index_row *row)
+{
+    return w->is_unlisted && row != NULL &&
+           publication_check(s->core, s->group, NULL) == 0 &&
+           serve_unpublished_is_in_doubt(s, row);
+}
+
 static void on_restored(void *arg, int code, const char *text)
 {
     struct mirror_step *w = arg;
+    struct mirror *s = w->mirror;
+    struct index_row *row = old_row(w);
 
     w->is_unlisted = code == P2P_EVERIFY;
     if (mirrorplan_is_transient(code)) {
-        note_problem(w->mirror, code, text);
-    } else if (start_withdrawal(w->mirror, w, old_row(w))) {
+        note_problem(s, code, text);
+    } else if (was_unpublished(s, w, row)) {
+        serve_unpublished_add(s, w->file.path, row);
+        mirror_work_drop_all(s); /* one of the new files may be that one */
+        forget_item(s, row);
+    } else if (!w->has_file && start_withdrawal(s, w, row)) {
         return;
     }
     step_end(w);
@@ -449,6 +466,25 @@ static bool start_restoring(struct mirror *s, struct mirror_step *w,
     return w->withdrawal != NULL;
 }
 
+static void on_shared(void *arg, int code, const char *text)
+{
+    struct mirror_step *w = arg;
+    struct mirror *s = w->mirror;
+    const struct index_row *row = NULL;
+
+    w->order = 0;
+    if (s != NULL) {
+        note_shared(s, w, code, text);
+        row = old_row(w);
+    }
+    /* The file has changed, and the item's own file may have moved away. */
+    if (code == P2P_EAGAIN && w->is_in_doubt && row != NULL &&
+        route_is_open(s->core, s->group) && start_restoring(s, w, row)) {
+        return;
+    }
+    step_end(w);
+}
+
 static void on_withdrawn(void *arg, int code, const char *text)
 {
     struct mirror_step *w = arg;
@@ -463,9 +499,7 @@ static void on_withdrawn(void *arg, int code, const char *text)
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
         note_problem(s, code, text);
     } else if (row != NULL) {
-        transfer_pool_forget(s->core, row, 0);
-        serve_renames_forget(s, w->hash);
-        s->is_count_stale = true;
+        forget_item(s, row);
         if (code == 0 || w->is_unlisted) {
             mirrornews_add(&s->withdrawn, w->file.path);
         } else if (s->notices < MIRROR_NOTICES) {
@@ -635,6 +669,9 @@ static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
 
     w->withdrawal = NULL;
     if (old != NULL) {
+        if (!w->is_in_doubt) {
+            serve_unpublished_set_withdrawing(s, old, true);
+        }
         indexrow_listing(old, &l);
         w->withdrawal = publication_start(s->core, PUBLICATION_WITHDRAW,
                                           s->group, &l, &ops, w, NULL);
@@ -655,6 +692,8 @@ static bool start(struct mirror *s, struct mirror_step *w)
         mirror_work_hold(s, w->file.path, w->has_file ? &w->file : NULL, old);
         return false;
     }
+    w->is_in_doubt = old != NULL && serve_unpublished_is_in_doubt(s, old);
+    s->in_doubt += w->is_in_doubt;
     if (!w->has_file) {
         return start_withdrawal(s, w, old);
     }
@@ -719,9 +758,13 @@ static void settle(struct mirror *s)
 
 /* Whether the step may start now. A running step may already have its row and
  * so be counted twice. Near the limit on rows, a new file therefore waits until
- * no step is running. */
-static bool has_room(const struct mirror *s, const struct mirror_step *w)
+ * no step is running. It also waits while it may be an unpublished file that
+ * has moved. */
+static bool may_start(const struct mirror *s, const struct mirror_step *w)
 {
+    if (!w->has_old && s->in_doubt > 0) {
+        return false;
+    }
     if (!w->has_old && s->running > 0 &&
         index_count(s->core->index, NULL) + s->running >= INDEX_ROWS_MAX) {
         return false;
@@ -738,7 +781,7 @@ void mirror_work_run(struct mirror *s)
     if (s->plan.found != NULL || s->core->is_stopping) {
         return;
     }
-    while ((w = TAILQ_FIRST(&s->queue)) != NULL && has_room(s, w)) {
+    while ((w = TAILQ_FIRST(&s->queue)) != NULL && may_start(s, w)) {
         TAILQ_REMOVE(&s->queue, w, link);
         w->is_running = true;
         s->running++;

@@ -7,19 +7,27 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/pending/original.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "msgq/status.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
+#include "wire/manifest.h"
+
+#define NS_PER_S INT64_C(1000000000)
 
 static struct unpublished_file *find(const struct mirror *s, const char *path)
 {
@@ -41,6 +49,22 @@ static const char *path_of(const struct mirror *s,
     return is_inside ? f->path + length + 1 : NULL;
 }
 
+/* The mtime of the item's own file. A damaged row has the stamp of the file
+ * that has taken its path. */
+static int64_t find_mtime_ns(struct core *c, const struct index_row *row)
+{
+    struct manifest *m =
+        row->state == INDEX_DAMAGED ? transfer_read_manifest(c, row) : NULL;
+    int64_t mtime_ns = row->stamp.mtime_ns;
+
+    if (m != NULL && m->files[0].has_mtime && m->files[0].mtime >= 0 &&
+        m->files[0].mtime <= INT64_MAX / NS_PER_S) {
+        mtime_ns = m->files[0].mtime * NS_PER_S;
+    }
+    manifest_free(m);
+    return mtime_ns;
+}
+
 void serve_unpublished_add(struct mirror *s, const char *path,
                            const struct index_row *row)
 {
@@ -48,7 +72,7 @@ void serve_unpublished_add(struct mirror *s, const char *path,
 
     unpublished_store(s->unpublished,
                       unpublished_add(s->unpublished, absolute, row->size,
-                                      row->stamp.mtime_ns));
+                                      find_mtime_ns(s->core, row)));
     free(absolute);
     /* The file may have moved, so new files wait for a scan that seeks it. */
     if (s->plan.found != NULL) {
@@ -84,15 +108,52 @@ void serve_unpublished_forget(struct core *c, const struct command *command)
     }
 }
 
+/* An item also leaves the list when a later one takes its place. */
+static bool has_successor(const struct mirror *s, const struct index_row *row)
+{
+    return row->is_retired || original_newer(s->core, row) != NULL;
+}
+
 void serve_unpublished_note_row(struct mirror *s, const char *path,
                                 const struct index_row *row)
 {
     if (!row->is_withdrawn) {
         (void)serve_unpublished_take(s, path);
-    } else if (!row->is_retired && original_newer(s->core, row) == NULL &&
-               !serve_unpublished_has(s, path)) {
+    } else if (!has_successor(s, row) && !serve_unpublished_has(s, path)) {
         serve_unpublished_add(s, path, row);
     }
+}
+
+static char *withdrawing_key(const struct index_row *row)
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(row->hash, INDEX_HASH, hex);
+    return mem_printf("withdrawing %s", hex);
+}
+
+static bool is_listed(const struct mirror *s, const struct index_row *row)
+{
+    struct filelist *files = s->core->files;
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(row->hash, INDEX_HASH, hex);
+    return filelist_is_current(files, s->group) &&
+           catalog_get(filelist_catalog(files, s->group), hex) != NULL;
+}
+
+bool serve_unpublished_is_in_doubt(const struct mirror *s,
+                                   const struct index_row *row)
+{
+    return !is_listed(s, row) && !has_successor(s, row) &&
+           !metarow_has(profile_db(s->core->profile), withdrawing_key(row));
+}
+
+void serve_unpublished_set_withdrawing(const struct mirror *s,
+                                       const struct index_row *row, bool is)
+{
+    metarow_set(profile_db(s->core->profile), withdrawing_key(row),
+                is ? "" : NULL);
 }
 
 static bool is_missed(const struct mirror *s, const struct dirscan *found,

@@ -36,6 +36,15 @@ void serve_unpublished_end(struct mirror *s, const struct dirscan *found);
 void serve_unpublished_note_row(struct mirror *s, const char *path,
                                 const struct index_row *row);
 
+/* Whether somebody else may have taken the item off the list without this
+ * computer hearing of it. Only the tracker can tell. */
+bool serve_unpublished_is_in_doubt(const struct mirror *s,
+                                   const struct index_row *row);
+/* Store whether this computer is withdrawing the item. If the answer is lost,
+ * that withdrawal must not be taken for somebody else's. */
+void serve_unpublished_set_withdrawing(const struct mirror *s,
+                                       const struct index_row *row, bool is);
+
 /* Add an entry of `status` for each file that resembles an unpublished one. */
 void serve_unpublished_add_status(const struct mirror *s, struct rows *list);
 
