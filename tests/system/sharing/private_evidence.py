@@ -149,8 +149,34 @@ def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check('data/x' in contents(anna, 'copy'), "an edit of a copy's patterns ends them there")
 
 
+def subfolder_first(lab: Lab, anna: Client, bob: Client) -> None:
+    """A shared subfolder misses the entries before the folder around it does."""
+    folder = Folder(anna, MODES[0], 'a sub/b sub/2024/tax sub/dist/app', '/sub/*/tax\n/sub/*/app')
+    share_subfolder = partial(anna.do, MODES[0] % (folder.top / 'sub'))
+    folder.expect('a sub/b', 'the first version')
+    share_subfolder()
+    folder.move('sub/2024', 'italy')
+    (folder.top / 'saving').write_text('edited')
+    folder.move('saving', 'italy/tax')
+    shutil.rmtree(folder.top / 'sub/dist')
+    share_subfolder()
+    share_subfolder()
+    folder.expect('a sub/b', 'an edited entry without neighbours has left the subfolder')
+    folder.add('docs/tax docs/app')
+    folder.expect('a sub/b docs/tax docs/app', 'later namesakes')
+
+
+def subfolder_cleaned(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'docs/app sub/b sub/dist/app', '/sub/dist/*')
+    anna.do(MODES[0] % (folder.top / 'sub'))
+    shutil.rmtree(folder.top / 'sub/dist')
+    anna.do(MODES[0] % (folder.top / 'sub'))
+    folder.expect('docs/app sub/b', 'a folder that is shared only after the deletion')
+
+
 PARTS = {**{part.__name__: [part]
-            for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy)},
+            for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
+                         subfolder_first, subfolder_cleaned)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, emptied, unused_pattern, returned)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -70,6 +70,17 @@ const char *directories_inside(const struct rules *r, const char *absolute)
     return absolute[length] == '\0' ? "" : NULL;
 }
 
+unsigned directories_depth(const struct rules *r, const char *absolute)
+{
+    const char *at = directories_inside(r, absolute);
+    unsigned depth = 0;
+
+    for (; at != NULL && *at != '\0'; at = strchr(at + 1, '/')) {
+        depth++;
+    }
+    return depth;
+}
+
 bool directories_is_near(const struct rules *r, const char *absolute)
 {
     bool is_near = mounts_is_below(absolute, r->top);

@@ -19,6 +19,8 @@ bool directories_is_new(const struct rules *r, const struct rules_directory *d);
 
 /* Returns an absolute path relative to the folder, or NULL if it is outside. */
 const char *directories_inside(const struct rules *r, const char *absolute);
+/* How many levels a path lies below the top; 0 if it is outside. */
+unsigned directories_depth(const struct rules *r, const char *absolute);
 /* Whether a path lies in the folder, or in an enclosing one. */
 bool directories_is_near(const struct rules *r, const char *absolute);
 /* Returns an O_PATH descriptor of the directory, or -1. */

@@ -70,6 +70,7 @@ static void store_at(const struct folder_move *m,
     size_t cursor = 0;
 
     now->has_departed = old->has_departed;
+    now->sought_levels = old->sought_levels;
     now->is_damaged = old->is_damaged;
     private_record_copy_sample(now, old);
     private_record_add_all(now, old->namesakes);

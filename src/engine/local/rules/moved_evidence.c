@@ -90,10 +90,15 @@ static enum former_place examine_old_place(const struct evidence *c)
     return place;
 }
 
-/* Whether this scan is the first that could miss the entry. */
+/* Whether this scan is the folder's first that could miss the entry. A shared
+ * subfolder that has missed it already could not see where it went. */
 static bool is_first_look(struct rules *r, const struct private_record *record)
 {
-    return !record->has_departed && directories_is_near(r, record->path);
+    if (!record->has_departed) {
+        return directories_is_near(r, record->path);
+    }
+    return directories_depth(r, record->path) > record->sought_levels &&
+           !directories_is_new(r, r->root);
 }
 
 /* ---- The new place ------------------------------------------------------- */

@@ -3,6 +3,7 @@
 
 #include "engine/local/rules/moved_store.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -72,8 +73,11 @@ static void store_departed(const struct record_update *u, int dir,
     size_t cursor = 0;
 
     departed->has_departed = true;
+    /* A directory that is still here need not be sought elsewhere. */
+    departed->sought_levels =
+        is_whole ? directories_depth(u->r, old->path) : UINT_MAX;
     if (is_whole) {
-        sample_copy(&departed->neighbours, &old->neighbours);
+        private_record_copy_sample(departed, old);
         has_sample = buf_length(&old->neighbours) > 0;
     }
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
@@ -217,6 +221,11 @@ static void revise_records(const struct record_update *u)
 
     while ((old = map_next(u->all->departed, &cursor, NULL, NULL)) != NULL) {
         if (directories_inside(u->r, old->path) != NULL && !old->is_damaged) {
+            const unsigned depth = directories_depth(u->r, old->path);
+
+            if (depth > old->sought_levels) {
+                old->sought_levels = depth;
+            }
             store(u, old, old);
         }
     }

@@ -3,7 +3,7 @@
  * followed by its entries and then its namesakes, sorted by name. Its key ends
  * in the directory. For a departed record, "//" and a checksum of the names
  * follow, so that a directory that is made and deleted again and again leaves
- * only one. */
+ * only one. Such a record has `sought_levels` in place of the mtime. */
 #include "config.h"
 
 #include "engine/local/rules/private_records.h"
@@ -291,7 +291,8 @@ void private_record_store(struct profiledb_batch *batch,
     char *key;
 
     buf_init(&value, PACK_MAX);
-    pack_number(&value, (uint64_t)record->mtime_ns);
+    pack_number(&value, record->has_departed ? record->sought_levels
+                                             : (uint64_t)record->mtime_ns);
     pack_number(&value, (uint64_t)record->ctime_ns);
     pack_bytes(&value, buf_head(&record->neighbours),
                buf_length(&record->neighbours));
@@ -370,9 +371,14 @@ static void unpack_sample(struct unpack *u, struct buf *out)
 static bool unpack_record(struct private_records *all,
                           struct private_record *record, struct unpack u)
 {
+    const uint64_t first = unpack_number(&u);
     struct private_entry h = {0};
 
-    record->mtime_ns = (int64_t)unpack_number(&u);
+    if (record->has_departed) {
+        record->sought_levels = (unsigned)first;
+    } else {
+        record->mtime_ns = (int64_t)first;
+    }
     record->ctime_ns = (int64_t)unpack_number(&u);
     unpack_sample(&u, &record->neighbours);
     while (u.left > 0 && !u.has_failed) {

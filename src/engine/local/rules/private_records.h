@@ -50,9 +50,12 @@ struct private_entry {
 
 struct private_record {
     char *path;
-    /* The entries were missing from `path` at a scan. From then on, only their
-     * samples identify them. */
+    /* The entries were missing from `path` at a scan. Wherever they have been
+     * sought since, only their samples identify them. */
     bool has_departed;
+    /* With `has_departed`: the outermost folder that has sought them lies so
+     * many levels above `path`. */
+    unsigned sought_levels;
     bool is_damaged;       /* its entries are unknown */
     int64_t mtime_ns;      /* of the directory, when it was sampled */
     int64_t ctime_ns;      /* the latest of its entries at that time */
