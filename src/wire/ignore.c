@@ -385,6 +385,22 @@ struct ignore_query {
     bool is_tolerant; /* of other case, and of untidy lines */
 };
 
+/* Whether any excluding pattern matches, and has no wildcard in its name. */
+static bool is_spelled_out(const struct ignore *g,
+                           const struct ignore_path *path, bool is_directory)
+{
+    for (size_t i = 0; i < g->count; i++) {
+        const struct ignore_pattern *p = &g->patterns[i];
+
+        if (!p->is_negated && !p->has_wildcard_name &&
+            (is_directory || !p->is_for_directories) &&
+            pattern_matches(p, p->parts, path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
                                      struct ignore_query q)
 {
@@ -415,6 +431,9 @@ static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
         hit = (struct ignore_hit){
             p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED, p->line,
             p->is_anchored, p->has_wildcard_name, .is_uncertain = false};
+    }
+    if (hit.verdict == IGNORE_EXCLUDED && hit.has_wildcard_name) {
+        hit.has_wildcard_name = !is_spelled_out(g, &exact, q.is_directory);
     }
     free(exact.text);
     free(folded.text);

@@ -56,7 +56,7 @@ struct ignore_hit {
     enum ignore_verdict verdict;
     const char *line;       /* borrowed from the struct ignore */
     bool is_anchored;       /* it has a slash before its end */
-    bool has_wildcard_name; /* in its last component */
+    bool has_wildcard_name; /* no matching pattern spells out the name */
     /* The name is not UTF-8 and the pattern is not ASCII, so they cannot be
      * compared. */
     bool is_uncertain;

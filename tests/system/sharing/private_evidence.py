@@ -174,9 +174,49 @@ def subfolder_cleaned(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('docs/app sub/b', 'a folder that is shared only after the deletion')
 
 
+def second_wildcard(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    """A wildcard that matches a moved entry for a while does not end its own pattern."""
+    own = '/2024/tax.pdf\n/2025/pay.doc\n'
+    folder = Folder(anna, mode, 'a 2024/b 2024/map.pdf 2024/tax.pdf 2025/c 2025/pay.doc',
+                    own + '*.pdf')
+    folder.expect('a 2024/b 2025/c', 'the first version')
+    with folder.unseen():
+        folder.move('2024', 'italy')
+        folder.move('2025', 'spain')
+    folder.expect('a italy/b spain/c', 'one entry moves under a wildcard')
+    folder.ignore('*.doc')
+    folder.expect('a italy/b spain/c', 'the other one gets a wildcard later')
+    (folder.top / '.p2pignore').write_text(own)
+    public = 'a italy/b italy/map.pdf spain/c'
+    folder.expect(public, 'the wildcards are deleted')
+    (folder.top / '.p2pignore').write_text('')
+    folder.expect(public + ' italy/tax.pdf spain/pay.doc', 'their own patterns are deleted')
+
+
+def second_pattern(lab: Lab, anna: Client, bob: Client) -> None:
+    """An entry that moves to where another pattern spells out its name belongs to that pattern."""
+    folder = Folder(anna, MODES[0], 'a 2024/b 2024/tax', '/2024/tax\n/italy/tax')
+    folder.expect('a 2024/b', 'the first version')
+    folder.move('2024', 'italy')
+    folder.expect('a italy/b', 'the second pattern matches')
+    folder.move('italy', 'rome')
+    (folder.top / '.p2pignore').write_text('/italy/tax\n')
+    folder.expect('a rome/b', 'it holds the entry without the first one')
+    folder.move('rome', 'italy')
+    (folder.top / '.p2pignore').write_text('/italy/tax\n/2025/tax\n')
+    folder.add('2025/c 2025/tax')
+    folder.expect('a italy/b 2025/c', 'another private entry')
+    shutil.rmtree(folder.top / 'italy')
+    folder.expect('a 2025/c', 'the first one is deleted')
+    folder.move('2025', 'italy')
+    folder.expect('a italy/c', 'the other one moves under its pattern')
+    (folder.top / '.p2pignore').write_text('/2025/tax\n')
+    folder.expect('a italy/c italy/tax', 'deleting the pattern that matches it publishes it')
+
+
 PARTS = {**{part.__name__: [part]
             for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
-                         subfolder_first, subfolder_cleaned)},
+                         subfolder_first, subfolder_cleaned, second_pattern)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
-            for part in (cleaned, copied, emptied, unused_pattern, returned)}}
+            for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

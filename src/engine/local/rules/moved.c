@@ -171,20 +171,23 @@ static bool match_damaged(struct rules *r, const char *path, bool is_directory,
 }
 
 static bool match_any(struct rules *r, const char *path, bool is_directory,
-                      struct rules_match *m)
+                      bool takes_wildcards, struct rules_match *m)
 {
-    struct private_entry *h = moved_evidence_list(r, moved_records(r), path);
-
-    while (h != NULL && !match_entry(r, h, path, is_directory, m)) {
-        h = h->next_namesake;
+    for (struct private_entry *h =
+             moved_evidence_list(r, moved_records(r), path);
+         h != NULL; h = h->next_namesake) {
+        if ((takes_wildcards || !h->is_wildcard) &&
+            match_entry(r, h, path, is_directory, m)) {
+            return true;
+        }
     }
-    return h != NULL;
+    return false;
 }
 
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m)
 {
-    if (match_any(r, path, is_directory, m) ||
+    if (match_any(r, path, is_directory, true, m) ||
         (r->records->has_damage && match_damaged(r, path, is_directory, m))) {
         return true;
     }
@@ -194,13 +197,15 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
 
 /* ---- Recording ----------------------------------------------------------- */
 
-/* A moved entry stays tied to its first pattern, even if another one matches it
- * here. That other one may be a lost file's, which a directory has inherited
- * only because it resembles the owner. */
+/* A moved entry stays tied to its first pattern, unless another one spells out
+ * its name here. That other one must not be a lost file's, which a directory
+ * may have inherited only because it resembles the owner. An entry that moves
+ * from one wildcard to another is not traced, since "*.o" hides thousands. */
 void moved_remember(struct rules *r, struct rules_directory *owner,
                     const char *path, bool is_directory,
                     const struct ignore_hit *hit)
 {
+    const bool may_be_inherited = owner->is_remembered && owner->parent != NULL;
     struct rules_match unused = {0};
     struct private_entry *known;
     bool is_moved;
@@ -211,12 +216,13 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
     known = private_records_find(moved_records(r),
                                  directories_parent(r, path)->absolute,
                                  plain_last_name(path));
-    if (known != NULL) {
+    if (!hit->has_wildcard_name && !may_be_inherited) {
+        is_moved = false;
+    } else if (known != NULL) {
         is_moved = known->origin != NULL &&
                    match_entry(r, known, path, is_directory, &unused);
     } else {
-        is_moved = owner->is_remembered && owner->parent != NULL &&
-                   match_any(r, path, is_directory, &unused);
+        is_moved = match_any(r, path, is_directory, may_be_inherited, &unused);
     }
     if (!is_moved) {
         (void)record(

@@ -285,6 +285,11 @@ bool patterns_name(struct rules *r, const char *path, bool is_directory)
     return d != NULL;
 }
 
+static bool is_inclusion(enum ignore_verdict verdict)
+{
+    return verdict == IGNORE_INCLUDED || verdict == IGNORE_TRAVERSED;
+}
+
 bool patterns_include_only(struct rules *r, const char *path, const char *other,
                            bool is_directory)
 {
@@ -293,8 +298,7 @@ bool patterns_include_only(struct rules *r, const char *path, const char *other,
         const struct ignore *own = own_patterns(patterns_load(r, d));
 
         if (strncmp(path, other, d->prefix) == 0 &&
-            ignore_match(own, path + d->prefix, is_directory) !=
-                IGNORE_NO_MATCH &&
+            is_inclusion(ignore_match(own, path + d->prefix, is_directory)) &&
             !ignore_has_inclusion(own, other + d->prefix, is_directory)) {
             return true;
         }

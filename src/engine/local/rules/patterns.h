@@ -16,7 +16,7 @@ struct rules_directory *patterns_load(struct rules *r,
  * above `path`, names the entry. */
 bool patterns_name(struct rules *r, const char *path, bool is_directory);
 
-/* Whether such a line matches `path`, which no pattern excludes, while none of
+/* Whether such a line matches `path`, while none of
  * its file matches the path `other`. */
 bool patterns_include_only(struct rules *r, const char *path, const char *other,
                            bool is_directory);
