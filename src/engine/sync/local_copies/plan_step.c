@@ -9,7 +9,7 @@ enum { ABSENCES_MAX = 3 /* a remounted disk looks unmounted at first */ };
 
 /* Each rule below fills in `step`. Those that return a bool return whether they
  * have chosen it. */
-struct plan {
+struct planning {
     const struct item_facts *facts;
     const struct request_facts *request;
     const struct request_progress *progress;
@@ -18,7 +18,7 @@ struct plan {
 
 /* ---- Kinds of steps ----------------------------------------------------- */
 
-static bool take(struct plan *p, enum step_kind kind,
+static bool take(struct planning *p, enum step_kind kind,
                  const struct copy_facts *copy)
 {
     p->step.kind = kind;
@@ -26,28 +26,28 @@ static bool take(struct plan *p, enum step_kind kind,
     return true;
 }
 
-static bool await(struct plan *p, enum step_event event,
+static bool await(struct planning *p, enum step_event event,
                   const struct copy_facts *copy)
 {
     p->step.event = event;
     return take(p, STEP_WAIT, copy);
 }
 
-static bool refuse(struct plan *p, enum step_refusal refusal,
+static bool refuse(struct planning *p, enum step_refusal refusal,
                    const struct copy_facts *copy)
 {
     p->step.refusal = refusal;
     return take(p, STEP_REFUSE, copy);
 }
 
-static bool opens(struct plan *p, const struct copy_facts *copy)
+static bool opens(struct planning *p, const struct copy_facts *copy)
 {
     return !copy->is_open && !copy->cannot_open && take(p, STEP_OPEN, copy);
 }
 
 /* A running share of an original does not block a download that only copies
  * from it. */
-static bool awaits_writers(struct plan *p, const struct copy_facts *copy)
+static bool awaits_writers(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->is_going) {
         return await(p, EVENT_COPY_GONE, copy);
@@ -60,7 +60,7 @@ static bool awaits_writers(struct plan *p, const struct copy_facts *copy)
 
 /* A copy that is back after it was forgotten cannot be forgotten at all, unless
  * it is a rule's new attempt, which may be refused. */
-static void forget(struct plan *p, const struct copy_facts *copy)
+static void forget(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->is_going) {
         await(p, EVENT_COPY_GONE, copy);
@@ -77,7 +77,7 @@ static void forget(struct plan *p, const struct copy_facts *copy)
 
 /* The main copy from which a secondary one can be made, or NULL. That needs
  * neither the tracker nor the group. */
-static const struct copy_facts *find_source(const struct plan *p)
+static const struct copy_facts *find_source(const struct planning *p)
 {
     const struct copy_facts *current = plan_target_current(p->facts);
 
@@ -88,7 +88,7 @@ static const struct copy_facts *find_source(const struct plan *p)
 }
 
 /* A command gets its download even on a full disk, where it waits for space. */
-static bool needs_destination(struct plan *p)
+static bool needs_destination(struct planning *p)
 {
     const struct destination_facts *d = &p->facts->destination;
 
@@ -104,7 +104,7 @@ static bool needs_destination(struct plan *p)
 }
 
 /* If nothing is missing, the step that follows checks the manifest. */
-static bool needs_manifest(struct plan *p, const struct copy_facts *base)
+static bool needs_manifest(struct planning *p, const struct copy_facts *base)
 {
     const struct copy_facts *source = find_source(p);
     const bool checks_signer =
@@ -124,7 +124,7 @@ static bool needs_manifest(struct plan *p, const struct copy_facts *base)
 }
 
 /* Another copy of the item lies at the path that was chosen for a new one. */
-static bool clears_path(struct plan *p)
+static bool clears_path(struct planning *p)
 {
     const struct copy_facts *there = plan_target_in_the_way(p->facts);
     const enum copy_target target = p->request->target;
@@ -151,7 +151,7 @@ static bool clears_path(struct plan *p)
 
 /* An update keeps the role of its base. A secondary copy may claim the main
  * role when it opens. */
-static void choose_role(struct plan *p, const struct copy_facts *base)
+static void choose_role(struct planning *p, const struct copy_facts *base)
 {
     const enum item_claim claim = p->step.claim;
     const bool stays_secondary =
@@ -165,7 +165,7 @@ static void choose_role(struct plan *p, const struct copy_facts *base)
 }
 
 /* `base` is the copy to update, or NULL. */
-static void download(struct plan *p, const struct copy_facts *base)
+static void download(struct planning *p, const struct copy_facts *base)
 {
     const bool is_local = find_source(p) != NULL;
 
@@ -189,7 +189,7 @@ static void download(struct plan *p, const struct copy_facts *base)
 
 /* On a terminal, a request may replace the destination or the selection of a
  * first download that no rule looks after. Returns that download, or NULL. */
-static const struct copy_facts *find_overridable(const struct plan *p)
+static const struct copy_facts *find_overridable(const struct planning *p)
 {
     const struct copy_facts *copy = plan_target_main_download(p->facts);
 
@@ -199,7 +199,7 @@ static const struct copy_facts *find_overridable(const struct plan *p)
     return copy != NULL && copy->is_incomplete && !copy->has_rule ? copy : NULL;
 }
 
-static bool refuses_options(struct plan *p, const struct copy_facts *copy)
+static bool refuses_options(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->is_original && p->request->keeps) {
         return refuse(p, REFUSAL_KEEP_ORIGINAL, copy);
@@ -214,7 +214,7 @@ static bool refuses_options(struct plan *p, const struct copy_facts *copy)
     return false;
 }
 
-static void join(struct plan *p, const struct copy_facts *copy)
+static void join(struct planning *p, const struct copy_facts *copy)
 {
     const bool has_selection =
         p->request->has_selection_changes || copy->has_selection;
@@ -232,7 +232,7 @@ static void join(struct plan *p, const struct copy_facts *copy)
 
 /* A version has only one main copy, so one of the two is made secondary first.
  * That is never an original, whose files `remove` would then delete. */
-static void update(struct plan *p, const struct copy_facts *base)
+static void update(struct planning *p, const struct copy_facts *base)
 {
     const struct copy_facts *elsewhere =
         base->is_main ? plan_target_current(p->facts) : NULL;
@@ -248,7 +248,7 @@ static void update(struct plan *p, const struct copy_facts *base)
     }
 }
 
-static void update_or_refuse(struct plan *p, const struct copy_facts *copy)
+static void update_or_refuse(struct planning *p, const struct copy_facts *copy)
 {
     const struct request_facts *r = p->request;
 
@@ -280,7 +280,7 @@ static bool would_narrow_rule(const struct request_facts *r,
  * checked first, so that a refused command forgets nothing. Without the tracker
  * it cannot be: the request must be stored to wait, and has no row of its own
  * while the copy has one. */
-static void replace(struct plan *p, const struct copy_facts *copy)
+static void replace(struct planning *p, const struct copy_facts *copy)
 {
     const struct request_facts *r = p->request;
 
@@ -310,7 +310,7 @@ static void replace(struct plan *p, const struct copy_facts *copy)
 
 /* An original has the wanted version, so an older download at the destination
  * becomes a secondary copy, and is then updated as one. */
-static bool demotes_older_download(struct plan *p,
+static bool demotes_older_download(struct planning *p,
                                    const struct copy_facts *copy)
 {
     const struct copy_facts *older = plan_target_older(p->facts);
@@ -324,7 +324,7 @@ static bool demotes_older_download(struct plan *p,
 
 /* Makes a second copy of the version that `copy` has. With ITEM_CLAIM_ALWAYS it
  * takes the main role. */
-static void copy_beside(struct plan *p, const struct copy_facts *copy,
+static void copy_beside(struct planning *p, const struct copy_facts *copy,
                         enum item_claim claim)
 {
     const bool has_version = copy->has_wanted_version &&
@@ -355,7 +355,8 @@ static void copy_beside(struct plan *p, const struct copy_facts *copy,
 
 /* A changed download gives up the main role to a fresh one on the same disk. A
  * followed copy always keeps that role. */
-static bool starts_afresh(const struct plan *p, const struct copy_facts *copy)
+static bool starts_afresh(const struct planning *p,
+                          const struct copy_facts *copy)
 {
     const bool is_changed =
         !copy->is_original && !p->facts->destination.had_copy &&
@@ -365,7 +366,7 @@ static bool starts_afresh(const struct plan *p, const struct copy_facts *copy)
            p->progress->is_listed && !p->request->has_only;
 }
 
-static void copy_elsewhere(struct plan *p, const struct copy_facts *copy)
+static void copy_elsewhere(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->verdict != PATH_DISK_ABSENT) {
         copy_beside(p, copy,
@@ -381,7 +382,7 @@ static void copy_elsewhere(struct plan *p, const struct copy_facts *copy)
 
 /* The disk of a secondary copy seems unmounted. After a few checks the request
  * fails, unless it needs the network and can wait for its destination. */
-static void miss_backup_disk(struct plan *p, const struct copy_facts *copy)
+static void miss_backup_disk(struct planning *p, const struct copy_facts *copy)
 {
     if (p->progress->absences + 1 < ABSENCES_MAX) {
         take(p, STEP_CHECK_PATH_AGAIN, copy);
@@ -392,7 +393,7 @@ static void miss_backup_disk(struct plan *p, const struct copy_facts *copy)
 
 /* ---- Judging the copy --------------------------------------------------- */
 
-static bool is_older(const struct plan *p, const struct copy_facts *copy)
+static bool is_older(const struct planning *p, const struct copy_facts *copy)
 {
     const enum copy_target target = p->request->target;
 
@@ -404,7 +405,7 @@ static bool is_older(const struct plan *p, const struct copy_facts *copy)
            copy == plan_target_older(p->facts);
 }
 
-static bool is_wanted_elsewhere(const struct plan *p,
+static bool is_wanted_elsewhere(const struct planning *p,
                                 const struct copy_facts *copy)
 {
     return copy->is_main && p->request->target != TARGET_ANYWHERE &&
@@ -412,7 +413,8 @@ static bool is_wanted_elsewhere(const struct plan *p,
 }
 
 /* --adopt builds on the files at the path instead of the copy's record. */
-static bool adopts_files(const struct plan *p, const struct copy_facts *copy)
+static bool adopts_files(const struct planning *p,
+                         const struct copy_facts *copy)
 {
     if (!p->request->adopts || !plan_target_is_at_destination(copy)) {
         return false;
@@ -424,7 +426,7 @@ static bool adopts_files(const struct plan *p, const struct copy_facts *copy)
            (copy->is_main || !p->progress->list_failed);
 }
 
-static void judge_missing(struct plan *p, const struct copy_facts *copy)
+static void judge_missing(struct planning *p, const struct copy_facts *copy)
 {
     const bool restores = p->request->traits->restores_deleted;
 
@@ -438,7 +440,7 @@ static void judge_missing(struct plan *p, const struct copy_facts *copy)
 }
 
 /* A former main copy gets its role back if no other copy needs it. */
-static enum item_claim claim_for_secondary(const struct plan *p,
+static enum item_claim claim_for_secondary(const struct planning *p,
                                            const struct copy_facts *copy)
 {
     const bool returns = p->progress->is_listed && !copy->is_outside_rules &&
@@ -447,7 +449,7 @@ static enum item_claim claim_for_secondary(const struct plan *p,
     return returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
 }
 
-static void judge(struct plan *p, const struct copy_facts *copy)
+static void judge(struct planning *p, const struct copy_facts *copy)
 {
     if (!copy->is_main && p->request->traits->chooses_role) {
         p->step.claim = claim_for_secondary(p, copy);
@@ -468,7 +470,7 @@ static void judge(struct plan *p, const struct copy_facts *copy)
 }
 
 /* A rule's update finds the changed files itself. */
-static bool checks_path(struct plan *p, const struct copy_facts *copy)
+static bool checks_path(struct planning *p, const struct copy_facts *copy)
 {
     if (awaits_writers(p, copy)) {
         p->step.voids_verdict = true;
@@ -486,7 +488,7 @@ static bool checks_path(struct plan *p, const struct copy_facts *copy)
 /* ---- What the request means --------------------------------------------- */
 
 /* Only an open copy shows whether its download was abandoned. */
-static bool overrides_download(struct plan *p)
+static bool overrides_download(struct planning *p)
 {
     const struct copy_facts *copy = find_overridable(p);
     const bool names_path = p->request->target != TARGET_ANYWHERE;
@@ -510,7 +512,7 @@ static bool overrides_download(struct plan *p)
 
 /* A secondary copy is brought up to the main copy's version, which may be the
  * only one that is known. */
-static bool takes_local_version(struct plan *p)
+static bool takes_local_version(struct planning *p)
 {
     const struct copy_facts *secondary = plan_target_secondary(p->facts);
     const struct copy_facts *main_copy = plan_target_main(p->facts);
@@ -526,13 +528,13 @@ static bool takes_local_version(struct plan *p)
            take(p, STEP_TAKE_VERSION, main_copy);
 }
 
-static bool needs_lineage(const struct plan *p)
+static bool needs_lineage(const struct planning *p)
 {
     return p->request->asks_lineage && !p->progress->has_manifest &&
            !p->progress->list_failed && plan_target_current(p->facts) == NULL;
 }
 
-static void choose(struct plan *p)
+static void choose(struct planning *p)
 {
     const struct copy_facts *copy;
 
@@ -560,10 +562,10 @@ static void choose(struct plan *p)
 
 struct copy_step plan_step(const struct item_facts *f)
 {
-    struct plan p = {.facts = f,
-                     .request = &f->request,
-                     .progress = &f->progress,
-                     .step.claim = f->progress.claim};
+    struct planning p = {.facts = f,
+                         .request = &f->request,
+                         .progress = &f->progress,
+                         .step.claim = f->progress.claim};
 
     choose(&p);
     return p.step;
