@@ -15,6 +15,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/mirror/mirror_parts.h"
@@ -80,6 +81,27 @@ void filelist_ask(struct filelist *f, const char *group, const char *name,
     (void)name;
     assert_string_equal(group, club);
     cb(arg, P2P_ENOTRACKER, "away", NULL);
+}
+
+bool filelist_is_current(struct filelist *f, const char *group)
+{
+    (void)f;
+    (void)group;
+    return false;
+}
+
+struct catalog *filelist_catalog(struct filelist *f, const char *group)
+{
+    (void)f;
+    fail_msg("the list of %s is never current", group);
+    return NULL;
+}
+
+bool route_is_open(const struct core *c, const char *group)
+{
+    (void)c;
+    (void)group;
+    return true;
 }
 
 void filelist_forget(struct filelist *f, const void *arg)
