@@ -44,7 +44,7 @@ struct request_facts {
     bool is_shared_anew;
 };
 
-/* What the request's steps have achieved so far. */
+/* The results of the earlier steps of one request. */
 struct request_progress {
     bool is_listed;    /* it has a listing of the wanted version */
     bool list_failed;  /* the file list was unavailable, or lacks the item */

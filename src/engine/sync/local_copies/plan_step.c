@@ -264,7 +264,8 @@ static void update_or_refuse(struct planning *p, const struct copy_facts *copy)
 
 /* ---- The copy is missing, or is wanted elsewhere ------------------------ */
 
-/* A rule would keep the words of --only alone as the new copy's selection. */
+/* True if replacing this followed folder would reduce its file selection to the
+ * request's --only patterns. */
 static bool would_narrow_rule(const struct request_facts *r,
                               const struct copy_facts *copy)
 {

@@ -60,7 +60,7 @@ enum step_refusal {
     REFUSAL_DESTINATION_BUSY,
 };
 
-/* What a new download takes over from the selection of a forgotten copy. */
+/* Which part of a forgotten copy's file selection its replacement inherits. */
 enum step_inheritance { INHERIT_NOTHING, INHERIT_EXCLUSIONS, INHERIT_ALL };
 
 /* The pointers are into the facts, or NULL. */

@@ -151,7 +151,7 @@ static inline const char *obstacle_word(enum obstacle kind,
                                   : obstacle_type(kind)->word;
 }
 
-/* What users are told about a copy or a download that has not begun. */
+/* The displayed state of a local copy or of a waiting download. */
 struct copy_description {
     enum transfer_state state;
     enum obstacle obstacle;

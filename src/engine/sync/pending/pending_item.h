@@ -47,7 +47,7 @@ struct pending_look {
 /* A plan concerns an abandoned download, a main copy and a secondary one. */
 enum { PENDING_UNREADABLE_MAX = 3 };
 
-/* What holds only while the steps follow each other without a wait. */
+/* Results that consecutive steps share. They are reset after every wait. */
 struct pending_turn {
     const struct group *group; /* once it is ready */
     bool is_planning;          /* the facts are gathered for a step */

@@ -18,7 +18,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-/* What is known of a copy that has no transfer. */
+/* The state of a local copy for which no transfer is running. */
 struct idle_state {
     enum transfer_state state;
     enum obstacle obstacle;
