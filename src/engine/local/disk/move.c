@@ -176,11 +176,27 @@ static void prepare_temporary(int dir, char name[NAME_MAX])
     (void)unlinkat(dir, name, 0); /* left by a crash */
 }
 
+/* Rename a complete temporary file over `path`. After a failure, delete it and
+ * keep errno. */
+static int finish_temporary(struct move_path path, const char *name,
+                            bool is_complete)
+{
+    int number;
+
+    if (is_complete && renameat(path.dir, name, path.dir, path.path) == 0) {
+        return 0;
+    }
+    number = errno;
+    (void)unlinkat(path.dir, name, 0);
+    errno = number;
+    return -1;
+}
+
 int move_break_link(struct move_path path)
 {
     char temporary[NAME_MAX];
     struct stat status;
-    int rv, number;
+    int rv;
 
     if (beneath_stat(path.dir, path.path, &status) < 0 ||
         !S_ISREG(status.st_mode) || status.st_nlink <= 1) {
@@ -193,12 +209,7 @@ int move_break_link(struct move_path path)
     prepare_temporary(path.dir, temporary);
     rv = copy_file(path, path.dir, temporary, &status);
     rv = rv == 0 ? check_unchanged(path, &status) : rv;
-    rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
-    if (rv < 0) {
-        number = errno;
-        (void)unlinkat(path.dir, temporary, 0);
-        errno = number;
-    }
+    rv = finish_temporary(path, temporary, rv == 0);
     fd_close(path.dir);
     return rv;
 }
@@ -206,7 +217,7 @@ int move_break_link(struct move_path path)
 int move_retarget_link(struct move_path path, const char *old, const char *new)
 {
     char temporary[NAME_MAX];
-    int rv, number;
+    int rv;
 
     path = open_parent(path, false);
     if (path.dir < 0) {
@@ -218,12 +229,7 @@ int move_retarget_link(struct move_path path, const char *old, const char *new)
         errno = EEXIST;
         rv = -1;
     }
-    rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
-    if (rv < 0) {
-        number = errno;
-        (void)unlinkat(path.dir, temporary, 0);
-        errno = number;
-    }
+    rv = finish_temporary(path, temporary, rv == 0);
     fd_close(path.dir);
     return rv;
 }
