@@ -16,6 +16,7 @@
 #include "nat/udp.h"
 #include "net/address.h"
 #include "net/loop.h"
+#include "net/ownaddress.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -545,6 +546,14 @@ int endpoint_renew(struct udp_endpoint *e)
     return 0;
 }
 
+static bool may_publish(const struct sockaddr *source)
+{
+    char host[ADDRESS_TEXT_MAX];
+
+    address_host(source, host);
+    return address_scope(source) == IPSCOPE_FAR && !ownaddress_is_hidden(host);
+}
+
 /* Connecting a UDP socket only makes the kernel choose the source address. */
 void endpoint_own_ip6(const struct udp_endpoint *e, struct path_addresses *own)
 {
@@ -560,8 +569,7 @@ void endpoint_own_ip6(const struct udp_endpoint *e, struct path_addresses *own)
     if (e->ip6 != NULL && fd >= 0 &&
         connect(fd, (struct sockaddr *)&far, size) == 0 &&
         getsockname(fd, (struct sockaddr *)&source, &size) == 0 &&
-        (e->allows_private ||
-         address_scope((struct sockaddr *)&source) == IPSCOPE_FAR)) {
+        (e->allows_private || may_publish((struct sockaddr *)&source))) {
         memcpy(own->ip6, &source.sin6_addr, sizeof own->ip6);
         own->port6 = udp_port(e->ip6);
     }

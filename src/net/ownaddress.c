@@ -98,6 +98,40 @@ static bool is_cut_off(const char *host)
            (family == AF_INET6 && find_ipv4_vpn() != 0);
 }
 
+bool ownaddress_is_hidden(const char *host)
+{
+    if (ipscope_text(host) != IPSCOPE_FAR) {
+        return false;
+    }
+    if (is_ipv6(host)) {
+        const unsigned vpn = find_ipv4_vpn();
+
+        /* Even an address that works would reveal what the VPN hides. */
+        if (vpn != 0 && !interfaces_owns(vpn, host)) {
+            return true;
+        }
+    }
+    return is_cut_off(host);
+}
+
+size_t ownaddress_list(const char *host, uint16_t port,
+                       char (*out)[ADDRESS_TEXT_MAX], size_t max)
+{
+    char all[ADDRESSES][ADDRESS_TEXT_MAX];
+    const size_t total = interfaces_list(host, port, all, ADDRESSES);
+    size_t count = 0;
+
+    for (size_t i = 0; i < total && count < max; i++) {
+        struct contact at;
+
+        if (contact_parse_listen(all[i], &at, NULL) == 0 &&
+            !ownaddress_is_hidden(at.host)) {
+            memcpy(out[count++], all[i], ADDRESS_TEXT_MAX);
+        }
+    }
+    return count;
+}
+
 /* ---- IPv4 ---- */
 
 /* Without a router nothing tells which network the friends are in. */
@@ -179,7 +213,6 @@ static void find_ipv6(const struct own_candidates *c, struct ownaddress *own)
 {
     struct netlink_address all[ADDRESSES];
     const size_t count = netlink_ipv6_addresses(all, ADDRESSES);
-    const unsigned vpn = find_ipv4_vpn();
     struct netlink_route route;
     int best = -1;
 
@@ -191,11 +224,7 @@ static void find_ipv6(const struct own_candidates *c, struct ownaddress *own)
         if (at == NULL || !is_far(at) || !all[i].is_preferred) {
             continue;
         }
-        /* Even an address that works would reveal what the VPN hides. */
-        if (vpn != 0 && all[i].interface != vpn) {
-            continue;
-        }
-        if (rank > best && !is_cut_off(at->host)) {
+        if (rank > best && !ownaddress_is_hidden(at->host)) {
             own->ipv6 = *at;
             best = rank;
         }

@@ -6,7 +6,10 @@
 #define P2P_NET_OWNADDRESS_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
+#include "net/address.h"
 #include "util/contact.h"
 
 struct portmap_state;
@@ -43,5 +46,13 @@ void ownaddress_find(const struct contact *listen,
 /* Whether the listener still answers at an IP address that it was given
  * earlier, even if ownaddress_find() would now choose another. */
 bool ownaddress_answers_at(const struct contact *listen, const char *host);
+
+/* Whether `host`, an IP address of this computer, is a public one that a VPN
+ * hides. Such an address is told to no tracker, member or DHT node. */
+bool ownaddress_is_hidden(const char *host);
+
+/* Like interfaces_list(), but without the hidden addresses. */
+size_t ownaddress_list(const char *host, uint16_t port,
+                       char (*out)[ADDRESS_TEXT_MAX], size_t max);
 
 #endif /* P2P_NET_OWNADDRESS_H */

@@ -16,6 +16,7 @@
 #include "net/address.h"
 #include "net/knock.h"
 #include "net/loop.h"
+#include "net/ownaddress.h"
 #include "net/ration.h"
 #include "net/timeout.h"
 #include "net/watch.h"
@@ -361,11 +362,15 @@ static void note_if_public(int fd, char out[ADDRESS_TEXT_MAX])
 static void note_six(char out[ADDRESS_TEXT_MAX])
 {
     int fd = socket(AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    char host[ADDRESS_TEXT_MAX] = "-";
     struct sockaddr_storage far;
 
     (void)address_from_host("2001:db8::ffff", 1, &far);
     if (fd >= 0 && connect(fd, plain(&far), sizeof far) == 0) {
-        note_if_public(fd, out);
+        note_if_public(fd, host);
+    }
+    if (!ownaddress_is_hidden(host)) {
+        memcpy(out, host, sizeof host);
     }
     fd_close(fd);
 }

@@ -17,8 +17,8 @@
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/server/server.h"
-#include "net/interfaces.h"
 #include "net/loop.h"
+#include "net/ownaddress.h"
 #include "net/portmap.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -403,7 +403,7 @@ static json_t *pack_place(struct announce *a, const char *pin)
     const struct server *s = a->core->server;
     json_t *local = json_array(), *params;
 
-    a->local_count = interfaces_list(server_host(s), server_port(s), a->local,
+    a->local_count = ownaddress_list(server_host(s), server_port(s), a->local,
                                      ANNOUNCE_LOCAL);
     for (size_t i = 0; i < a->local_count; i++) {
         json_array_append_new(local, json_string(a->local[i]));
