@@ -106,6 +106,9 @@ def confirmed(lab: Lab, anna: Client, bob: Client) -> None:
     rows = bob.do('trash')
     check(len(rows) == 20 and all(0 < row['until'] - time.time() <= 600 for row in rows),
           'no setting shortens the ten minutes of undo')
+    total = re.search(r'The trash holds ([\d.]+) KiB', shell(bob, 'p2ptui trash 2>&1').stdout)
+    check(total and abs(float(total[1]) - sum(row['size'] for row in rows) / 1024) < 1,
+          'the total counts the files that are listed')
     bob.do('set download.trash-days 30')
     pass_days(lab, bob, 11 / 1440)
     wait_for(lambda: not any(os.path.exists(row['place']) for row in rows), 'the expiry')

@@ -35,12 +35,20 @@ struct trash_job {
 static void list_work(void *arg)
 {
     struct trash_job *j = arg;
+    struct rows *files = &j->reply->rows;
     char size[UNITS_TEXT];
+    uint64_t total = 0;
 
-    trash_list(j->db, &j->reply->rows);
-    if (j->reply->rows.count > 0) {
-        j->reply->text = mem_printf(_("The trash holds %s"),
-                                    units_size(trash_size(j->db, ""), size));
+    trash_list(j->db, files);
+    /* trash_size() leaves out the files that expire with `undo`. */
+    for (size_t i = 0; i < files->count; i++) {
+        const struct row_trash *file = rows_at(files, i);
+
+        total += file->size;
+    }
+    if (files->count > 0) {
+        j->reply->text =
+            mem_printf(_("The trash holds %s"), units_size(total, size));
     }
 }
 
