@@ -20,8 +20,9 @@ def count_asked(client: Client) -> int:
 def commands_keep_names(lab: Lab, screen: Screen, ada: Client, ben: Client) -> None:
     screen.wait(*(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
     screen.wait('Has it +● ada')
+    # A file's names are asked for a moment after its count has arrived.
+    clientlib.wait_for(lambda: count_asked(ben) >= FILMS, 'a question for each file')
     before = count_asked(ben)
-    check(before >= FILMS, 'the log tells of the questions')
     ben.do('list_files club')
     ada.do('share %s club' % make_file(lab.path('late'), 100, FILMS))
     screen.wait('late .* ada +1 ', *(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
