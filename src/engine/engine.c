@@ -50,8 +50,8 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/pending/inquiry.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/dedup_access.h"
 #include "engine/sync/share/sharecmd.h"
@@ -64,7 +64,7 @@
 #include "engine/sync/transfer/transfer_remove.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
-#include "engine/sync/location/undo.h"
+#include "engine/front/copies/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/group/reach/reach_udp.h"
 #include "engine/group/reach/ways.h"
@@ -293,7 +293,7 @@ static void start_stop(void *arg)
     e->core.is_stopping = true;
     weblinks_stop(&e->core);
     follows_stop(&e->core);
-    pending_stop(&e->core);
+    local_copies_stop(&e->core);
     commit_wait_stop(&e->core, e->quit_request);
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
@@ -393,7 +393,7 @@ static void *engine_thread(void *arg)
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
     e->places = path_monitor_open(&e->core, e->check_days);
-    pending_load(&e->core);
+    local_copies_load(&e->core);
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
@@ -455,7 +455,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
-    pending_open(c);
+    local_copies_open(c);
     c->reach = reach_new(c, engine_on_reach);
     reach_set_relay(c->reach, setup->relay);
     c->announce = announce_new(c, &engine_announce_ops, e);
@@ -504,7 +504,7 @@ static void free_state(struct engine *e)
     download_hook_close(c);
     status_close(c);
     follows_close(c);
-    pending_close(c);
+    local_copies_close(c);
     transfer_pool_close(c); /* calls those who wait for an opening */
     manifest_refetch_free(e->restore);
     manifest_free(c->last_look);

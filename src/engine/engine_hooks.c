@@ -45,7 +45,7 @@
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -119,7 +119,7 @@ static void on_login(void *arg, size_t n, bool serves)
     hostfiles_update_owner(c);
     hostcmd_session_ready(c->host);
     newscmd_greet(c->news);
-    pending_retry(c);
+    local_copies_retry(c);
     mirrors_session_ready(c->mirrors);
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -332,7 +332,7 @@ static void on_group_joined(struct core *c, const char *group)
     transfer_enter_group(c, group);
     mirrors_group_joined(c->mirrors);
     oldversion_listen(c->oldversion);
-    pending_retry(c);
+    local_copies_retry(c);
     if (core_watches(c, group)) {
         itemcmd_refresh_files(c);
     }
@@ -349,7 +349,7 @@ static void on_group_lost(struct core *c, const char *group)
     weblinks_group_lost(c);
     status_note_group_lost(c, group);
     follows_group_lost(c, group);
-    pending_group_lost(c, group);
+    local_copies_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);
     newscmd_changed(c->news);
@@ -373,7 +373,7 @@ static void on_user_change(struct core *c)
     group_load_all(c);
     oldversion_listen(c->oldversion);
     weblinks_load(c);
-    pending_user_changed(c);
+    local_copies_user_changed(c);
     /* A new password comes here too, but ends no login. */
     if (e->user_id != NULL && !text_equal(e->user_id, user_id)) {
         tasks_end(c, (struct task_scope){.need = TASK_LOGIN});

@@ -10,7 +10,7 @@
 #include "engine/local/disk/diskping.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/pending/pending_search.h"
+#include "engine/sync/lookup/group_search.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/listing.h"
 #include "util/text.h"
@@ -65,6 +65,6 @@ void groupfinder_run(struct core *c, const struct command *command)
     } else if (c->session == NULL) {
         reply(t, P2P_ENOTRACKER, NULL, NULL);
     } else {
-        pending_search_start(c, command->name, reply, t);
+        group_search_start(c, command->name, reply, t);
     }
 }

@@ -16,8 +16,8 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/pending/itemword.h"
-#include "engine/sync/pending/pending_search.h"
+#include "engine/sync/lookup/itemword.h"
+#include "engine/sync/lookup/group_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/typedname.h"
@@ -344,7 +344,7 @@ static void resolve_group(struct operands *o)
 
     if (rv == 0 && command->group == NULL && c->session != NULL &&
         strchr(command->name, '/') != NULL && has_namesake(c, row)) {
-        pending_search_start(c, command->name, on_searched, o);
+        group_search_start(c, command->name, on_searched, o);
         return;
     }
     if (rv == 0) {
@@ -355,7 +355,7 @@ static void resolve_group(struct operands *o)
          (command->group == NULL &&
           (command->version != NULL || find_copy(o, NULL) != NULL)))) {
         /* A group's name is never taken for a served directory. */
-        (o->first_group != NULL ? pending_search_items : pending_search_start)(
+        (o->first_group != NULL ? group_search_items : group_search_start)(
             c, command->name, on_searched, o);
     } else {
         check_last_word(o);
@@ -468,7 +468,7 @@ static void resolve(void *operands)
         resolve_download(o);
     } else if ((o->traits & TRAIT_FINDS_GROUP) != 0 && command->group == NULL &&
                c->session != NULL) {
-        pending_search_start(c, command->name, on_searched, o);
+        group_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);
     }

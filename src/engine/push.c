@@ -28,7 +28,7 @@
 #include "engine/peers/member/endpoint.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
@@ -162,7 +162,7 @@ static void on_unpublished(struct core *c, json_t *params)
             oldversion_access_note_withdrawal(c, text_of(params, "group"),
                                               text_of(params, "hash"));
         }
-        pending_unpublished(c, hash, is_replaced);
+        local_copies_unpublished(c, hash, is_replaced);
         if (!(is_replaced && sharing_is_replaced(c, hash)) &&
             !mirrors_unpublished(c->mirrors, hash, is_replaced)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "msgq/status.h"
 #include "sim/sim.h"
 #include "util/mem.h"
@@ -155,7 +155,7 @@ static void check_overdue(void)
 
 void following_check(const struct rows *list)
 {
-    const struct follows *all = pending_follower_arg(sim_core());
+    const struct follows *all = local_copies_follower_arg(sim_core());
     const struct follow_rule *rule;
     /* Nothing has happened between two rests but a jump of the clock. The
      * played swarm may reuse a piece only after it, which is progress. */

@@ -9,7 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/event.h"

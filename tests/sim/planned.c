@@ -36,7 +36,7 @@ static void take_step(enum step_kind kind, bool matches)
 }
 
 struct index_key wrap_transfer_download(struct core *c, struct item_record *r,
-                                        struct pending_item *o,
+                                        struct open_request *o,
                                         uint64_t request)
 {
     take_step(STEP_DOWNLOAD, (r->role == INDEX_MAIN) == last.is_main &&

@@ -20,8 +20,8 @@
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/pending/inquiry.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/oldversion/oldversion_poll.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
@@ -166,7 +166,7 @@ static void on_version(void *arg)
         return;
     }
     (void)hex_decode(replaced, hash, sizeof hash);
-    pending_unpublished(family.core, hash, true);
+    local_copies_unpublished(family.core, hash, true);
     if (!sharing_is_replaced(family.core, hash)) {
         transfer_unpublished(family.core, hash, "bob", true);
     }

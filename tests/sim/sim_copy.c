@@ -18,13 +18,13 @@
 #include "engine/local/update/dedup_sources.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/dedup_access.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/location/undo.h"
+#include "engine/front/copies/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "lib/signin.h"
 #include "msgq/link.h"
@@ -130,7 +130,7 @@ static void start_engine(struct core *c)
     c->files_timer = timer_new(c->loop, ignore_timer, NULL);
     c->patience = timer_new(c->loop, ignore_timer, NULL);
     c->upkeep = upkeep_new(c);
-    pending_open(c);
+    local_copies_open(c);
     c->undo = undo_new(c);
     c->diary = diary_new(c, ignore_core);
     c->limits = limits_new(c, &(struct limits_settings){0});
@@ -139,7 +139,7 @@ static void start_engine(struct core *c)
     transfer_pool_load(c);
     places_note_start(c->index);
     (void)path_monitor_open(c, 0);
-    pending_load(c);
+    local_copies_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);
     if (world->sends_all) {

@@ -22,7 +22,7 @@
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/share/upkeep.h"
 #include "msgq/command.h"
 #include "sim/sim.h"
@@ -139,7 +139,7 @@ static _Noreturn void live(int socket)
         if (was_away && !played_group_is_away()) {
             upkeep_look(c->upkeep, SIM_GROUP);
             mirrors_session_ready(c->mirrors);
-            pending_retry(c);
+            local_copies_retry(c);
             follows_wake(c);
         }
         was_away = played_group_is_away();

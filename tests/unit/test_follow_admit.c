@@ -11,7 +11,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "net/loop.h"

@@ -14,7 +14,7 @@
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "util/err.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "wire/manifest.h"

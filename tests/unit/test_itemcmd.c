@@ -19,9 +19,9 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/path_check/path_look.h"
-#include "engine/sync/pending/pending_store.h"
-#include "engine/sync/pending/pending_control.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/request_control.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/front/command/unpublish.h"
 #include "lib/itemlab.h"
@@ -164,12 +164,12 @@ void follows_get_directory(struct core *c, const struct command *command,
     fail_msg("nothing is served, yet %s was asked for", prefix);
 }
 
-static struct pending_item *hold_order(const char *name, enum obstacle cause)
+static struct open_request *hold_order(const char *name, enum obstacle cause)
 {
-    struct pending_item *o = pending_store_new(pending_store_of(&lab.core),
+    struct open_request *o = request_store_new(request_store_of(&lab.core),
                                                "club", name, lab.directory);
 
-    assert_true(pending_store_hold(o, cause, "why"));
+    assert_true(request_store_hold(o, cause, "why"));
     return o;
 }
 
@@ -184,16 +184,16 @@ static void itemcmd_list_and_clear_stopped(void **state)
     corelab_assert_reply(&lab, 2, 0);
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
-    pending_open(&lab.core);
+    local_copies_open(&lab.core);
     hold_order("failed", OBSTACLE_FAILED);
     hold_order("failed too", OBSTACLE_FAILED);
-    pending_store_set_paused(hold_order("paused", OBSTACLE_NO_HOLDER), true);
-    assert_int_equal(pending_control_clear(&lab.core), 2);
+    request_store_set_paused(hold_order("paused", OBSTACLE_NO_HOLDER), true);
+    assert_int_equal(request_control_clear(&lab.core), 2);
     hold_order("failed", OBSTACLE_FAILED);
     run(itemcmd_clear, 3, NULL);
     assert_int_equal(index_count(lab.core.index, NULL), 1);
     assert_non_null(index_named(lab.core.index, "paused", NULL));
-    pending_close(&lab.core);
+    local_copies_close(&lab.core);
 }
 
 /* Unpublishing ends the item's links. */

@@ -23,7 +23,7 @@
 #include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/location/location_row.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* Damaged rows are left to pending_store.c, which reports them. */
+/* Damaged rows are left to request_store.c, which reports them. */
 #include "config.h"
 
 #include "engine/upgrade/oldorders.h"

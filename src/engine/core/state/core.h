@@ -41,7 +41,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct lan;
-struct pending_item;
+struct open_request;
 struct map;
 struct membership;
 struct err;
@@ -75,16 +75,16 @@ struct core_front {
     struct rows shares;                /* being hashed, at the last tick */
 };
 
-/* What the floors below pending/pending.h need of it. */
+/* What the floors below pending/local_copies.h need of it. */
 struct core_pending {
     /* Returns its enum obstacle; `reason`, unless NULL, gets the sentence. */
-    int (*describe)(const struct pending_item *o, char **reason);
+    int (*describe)(const struct open_request *o, char **reason);
     /* What it has waited for at `row` is true, or has failed. True: it goes on,
      * and its command is not answered yet. */
-    bool (*take_end)(struct pending_item *o, const struct index_row *row,
+    bool (*take_end)(struct open_request *o, const struct index_row *row,
                      int code, const char *why);
     /* The lines of its --only, or NULL. */
-    const char *(*get_only)(const struct pending_item *o);
+    const char *(*get_only)(const struct open_request *o);
     /* A copy is about to get this row. */
     void (*note_copy)(struct core *c, const struct index_row *row);
     /* newer_note() */

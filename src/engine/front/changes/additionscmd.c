@@ -22,7 +22,7 @@
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"

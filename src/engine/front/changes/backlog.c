@@ -22,7 +22,7 @@
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"

@@ -22,7 +22,7 @@
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/path_check/path_look.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/share/additions.h"

@@ -16,7 +16,7 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/mirror/serve_hidden.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -24,7 +24,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"

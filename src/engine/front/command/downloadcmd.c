@@ -14,8 +14,8 @@
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -61,7 +61,7 @@ static struct file_selection *read_filter(const struct command *command)
 
 /* Returns `w->directory`, for free(). The caller also clears `w->filter`. */
 static char *read_wish(struct core *c, const struct command *command,
-                       struct pending_request *w)
+                       struct copy_request *w)
 {
     const char *path = command->path != NULL
                            ? command->path
@@ -69,12 +69,12 @@ static char *read_wish(struct core *c, const struct command *command,
     const bool may_name = command->path != NULL && command->names == NULL;
     char *directory;
 
-    *w = (struct pending_request){
+    *w = (struct copy_request){
         .group = command->group,
         .words = command->name,
         .only = command->only,
         .filter = read_filter(command),
-        .keep = pending_keep_choice(command),
+        .keep = local_copies_keep_choice(command),
         .source = SOURCE_GET,
         .target = command->path == NULL ||
                           command_has(command, COMMAND_OPTION_USUAL_PLACE)
@@ -99,20 +99,20 @@ void downloadcmd_known(struct core *c, const struct command *command,
                        struct manifest *m, const struct listing *l,
                        const char *publisher)
 {
-    struct pending_request w;
+    struct copy_request w;
     char *directory = read_wish(c, command, &w);
 
-    pending_start_known(c, &w, l, publisher, m, command->request);
+    local_copies_start_known(c, &w, l, publisher, m, command->request);
     selection_clear(&w.filter);
     free(directory);
 }
 
-/* `on_path` is that of struct pending_request. */
+/* `on_path` is that of struct copy_request. */
 static void place(struct core *c, const struct command *command,
-                  pending_path_cb *on_path)
+                  served_path_cb *on_path)
 {
     struct index_row *row;
-    struct pending_request w;
+    struct copy_request w;
     struct err e = {0};
     char *directory;
 
@@ -127,7 +127,7 @@ static void place(struct core *c, const struct command *command,
     directory = read_wish(c, command, &w);
     w.command = on_path != NULL ? command : NULL;
     w.on_path = on_path;
-    pending_start(c, &w, command->request);
+    local_copies_start(c, &w, command->request);
     selection_clear(&w.filter);
     free(directory);
 }
@@ -170,7 +170,7 @@ find_repeated(struct core *c, const struct command *command, const char *name)
         return NULL;
     }
     one.name = mem_strdup(name);
-    row = pending_control_named(c, &one);
+    row = request_control_named(c, &one);
     free(one.name);
     return follows_tree_of(c, row) != NULL ? row : NULL;
 }
@@ -193,7 +193,7 @@ static void repeat(struct core *c, const struct command *command,
 static unsigned enqueue_all(struct core *c, struct command *command,
                             const struct catalog *k, struct err *first)
 {
-    struct pending_request w;
+    struct copy_request w;
     char *directory = read_wish(c, command, &w), *rest = NULL;
     unsigned refused = 0;
 
@@ -204,8 +204,8 @@ static unsigned enqueue_all(struct core *c, struct command *command,
         const struct index_row *repeated = find_repeated(c, command, w.words);
 
         if (repeated != NULL) {
-            pending_control_resume(repeated);
-        } else if ((f == NULL || pending_enqueue(c, &w, f, &e) == NULL) &&
+            request_control_resume(repeated);
+        } else if ((f == NULL || local_copies_enqueue(c, &w, f, &e) == NULL) &&
                    refused++ == 0) {
             *first = e;
         }
@@ -283,7 +283,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
     bool is_many = command->names != NULL;
     const struct index_row *row;
 
-    if (pending_refuse_options(c, command)) {
+    if (local_copies_refuse_options(c, command)) {
         return;
     }
     if ((is_many ? command->group == NULL : command->name == NULL) ||

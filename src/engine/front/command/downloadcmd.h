@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* downloadcmd: download_file: read its words and its place, and place orders
- * (pending/pending.h).
+ * (pending/local_copies.h).
  */
 #ifndef P2P_ENGINE_DOWNLOADCMD_H
 #define P2P_ENGINE_DOWNLOADCMD_H

@@ -25,7 +25,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/mirror/published_folders.h"
@@ -343,7 +343,7 @@ static void add_filter(struct rows *rows, const struct transfer *t)
 
 void itemcmd_info(struct core *c, const struct command *command)
 {
-    struct index_row *ordered = pending_control_named(c, command);
+    struct index_row *ordered = request_control_named(c, command);
     struct transfer *t = ordered == NULL ? itemcmd_find(c, command) : NULL;
     struct row_transfer row = {0};
     struct rows holder, rows;
@@ -629,7 +629,7 @@ void itemcmd_verify(struct core *c, const struct command *command)
 /* An order or an unfinished download looks the same after a pause. */
 void itemcmd_note_stop(struct core *c, const struct command *command)
 {
-    struct index_row *row = pending_control_named(c, command);
+    struct index_row *row = request_control_named(c, command);
     struct listing l;
 
     if (row == NULL &&
@@ -762,7 +762,7 @@ static void forget_finished(void *task)
     struct core *c = r->core;
     struct index_row *row;
     size_t cursor = 0;
-    unsigned count = pending_control_clear(c), kept = 0;
+    unsigned count = request_control_clear(c), kept = 0;
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
         if (!is_finished(c, row)) {

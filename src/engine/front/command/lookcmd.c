@@ -18,7 +18,7 @@
 #include "engine/local/update/versions.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/sync/lan/lan.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer.h"

@@ -12,7 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"

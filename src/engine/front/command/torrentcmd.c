@@ -16,7 +16,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/hasher.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"

@@ -18,7 +18,7 @@
 #include "engine/local/trash/trash.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/trackerless_copy.h"
-#include "engine/sync/location/undo.h"
+#include "engine/front/copies/undo.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "trust/listing.h"

@@ -17,7 +17,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/sync/lan/lan.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"

@@ -29,7 +29,7 @@
 #include "engine/local/update/masschange.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/mirror/mirrorstatus.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"

@@ -19,7 +19,7 @@
 #include "engine/local/index/masschange_store.h"
 #include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_status.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/path_check/replaced.h"
 #include "engine/sync/share/sharing_version.h"

@@ -12,7 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/trash/trash.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"

@@ -12,7 +12,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/versionfiles.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/map.h"

@@ -17,7 +17,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/removal.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"

@@ -25,7 +25,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/path_check/path_look.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"

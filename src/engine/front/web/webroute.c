@@ -19,7 +19,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/peers/swarm/swarm_ops.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"

@@ -27,7 +27,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/peers/server/mailbox.h"
 #include "engine/peers/swarm/swarm.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -37,7 +37,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "trust/listing.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -196,7 +196,7 @@ static int order(struct websource *s)
 {
     struct core *c = s->all->core;
     const struct index_row *older = s->has_ordered ? NULL : find_older(s);
-    const struct pending_request w = {
+    const struct copy_request w = {
         .group = s->group,
         .words = s->listing.name,
         .directory = older != NULL ? older->directory : c->download_dir,
@@ -217,8 +217,8 @@ static int order(struct websource *s)
     }
     if (!s->has_ordered) {
         s->has_ordered = true;
-        pending_start_known(c, &w, &s->listing, s->publisher,
-                            manifest_ref(s->m), 0);
+        local_copies_start_known(c, &w, &s->listing, s->publisher,
+                                 manifest_ref(s->m), 0);
     }
     return P2P_EAGAIN;
 }

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 struct listing;
-struct pending_item;
+struct open_request;
 struct transfer;
 
 enum { INDEX_HASH = 32 /* bytes */ };
@@ -87,10 +87,10 @@ struct index_row {
     /* The row alone does not describe the copy, so it always has a transfer. */
     bool needs_details : 1;
     /* Has dotfiles, but only those that need no consent, so none was given
-     * (pending_hidden.h). */
+     * (hidden_consent.h). */
     bool lacks_consent : 1;
 
-    struct pending_item *order; /* set until the download has begun */
+    struct open_request *order; /* set until the download has begun */
 
     /* The rest is not stored. An update by index_put() leaves it alone, except
      * that a new name or path clears `is_quiet` and `is_polled`. */

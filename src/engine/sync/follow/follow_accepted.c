@@ -22,7 +22,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_subtree.h"
-#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "util/buf.h"
@@ -152,7 +152,7 @@ static void resume(const struct follow_rule *r, const char *name)
              !(row->is_paused && row->state == INDEX_INCOMPLETE &&
                follow_accepted_awaits(r, row)));
     if (row != NULL && row->order != NULL) {
-        pending_control_resume(row);
+        request_control_resume(row);
     } else if (row != NULL && !row->is_away && transfer_of(c, row) != NULL) {
         transfer_resume(row->transfer, 0);
     }

@@ -25,9 +25,9 @@
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follow_subtree.h"
-#include "engine/sync/pending/original.h"
-#include "engine/sync/pending/pending_hidden.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/lookup/original.h"
+#include "engine/sync/local_copies/hidden_consent.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -309,7 +309,7 @@ static void admit(void *item, const struct pending_admission *w,
         return;
     }
     if (!i->rule->takes_hidden && !w->has_consent &&
-        pending_hidden_needs_consent(m, w->filter) &&
+        hidden_consent_needs_consent(m, w->filter) &&
         !original_is_mine(c, main_copy)) {
         follow_order_ask_consent(i);
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);

@@ -5,9 +5,9 @@
 #ifndef P2P_ENGINE_FOLLOW_ADMIT_H
 #define P2P_ENGINE_FOLLOW_ADMIT_H
 
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 
-/* Callbacks for pending_set_follower(). Their argument is the struct
+/* Callbacks for local_copies_set_follower(). Their argument is the struct
  * follows. */
 extern const struct pending_follower follow_admit_follower;
 

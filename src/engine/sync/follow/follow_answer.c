@@ -12,7 +12,7 @@
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/status.h"
 #include "util/intl.h"

@@ -21,7 +21,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"

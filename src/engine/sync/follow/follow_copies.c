@@ -16,8 +16,8 @@
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_subtree.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -36,18 +36,18 @@
 static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                       const struct index_row *row)
 {
-    struct pending_request w = {.group = r->group,
-                                .words = f->name,
-                                .directory = row->directory,
-                                .only = SELECT_EVERYTHING,
-                                .filter = follow_rule_selection(r),
-                                .source = SOURCE_GET,
-                                .target = TARGET_ANYWHERE,
-                                .takes_hidden = r->takes_hidden};
+    struct copy_request w = {.group = r->group,
+                             .words = f->name,
+                             .directory = row->directory,
+                             .only = SELECT_EVERYTHING,
+                             .filter = follow_rule_selection(r),
+                             .source = SOURCE_GET,
+                             .target = TARGET_ANYWHERE,
+                             .takes_hidden = r->takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
     const bool is_ordered =
         cost <= follow_room_left(r, cost) &&
-        pending_enqueue(r->all->core, &w, f, &(struct err){0}) != NULL;
+        local_copies_enqueue(r->all->core, &w, f, &(struct err){0}) != NULL;
 
     r->is_counted = false;
     selection_clear(&w.filter);

@@ -23,9 +23,9 @@
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/path_check/replaced.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/pending/original.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/lookup/original.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -103,7 +103,7 @@ static void on_looked(void *core, enum path_verdict state, const char *why)
     (void)state;
     (void)why;
     if (!c->is_stopping) {
-        timer_start(((struct follows *)pending_follower_arg(c))->soon, 0);
+        timer_start(((struct follows *)local_copies_follower_arg(c))->soon, 0);
     }
 }
 

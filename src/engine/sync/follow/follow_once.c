@@ -21,7 +21,7 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_place.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_promise.h"

@@ -13,10 +13,10 @@
 #include "engine/local/store/item.h"
 #include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_once.h"
-#include "engine/sync/pending/original.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/pending_hidden.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/lookup/original.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/hidden_consent.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -138,7 +138,7 @@ static void note_end(struct follow_item *i, int code, const char *why)
 }
 
 /* A superseded request has not failed: the rule waits for the other one. */
-static void on_result(void *item, struct pending_result result)
+static void on_result(void *item, struct request_result result)
 {
     struct follow_item *i = item;
 
@@ -152,12 +152,12 @@ static void on_result(void *item, struct pending_result result)
 }
 
 /* The caller clears the result's `filter`. */
-static struct pending_request make_request(struct follow_item *i,
-                                           const struct catalog_file *f,
-                                           const struct index_row *held)
+static struct copy_request make_request(struct follow_item *i,
+                                        const struct catalog_file *f,
+                                        const struct index_row *held)
 {
     const struct follow_rule *r = i->rule;
-    struct pending_request w = {
+    struct copy_request w = {
         .filter = choose_selection(i, f, held),
         .group = r->group,
         .words = i->name,
@@ -196,7 +196,7 @@ static struct pending_request make_request(struct follow_item *i,
 /* The manifest of `held`, if the order only changes its selection; else NULL.
  * Such an order does not pass through follow_admit.c. */
 static const struct manifest *find_reselected(const struct follow_item *i,
-                                              const struct pending_request *w,
+                                              const struct copy_request *w,
                                               const struct index_row *held)
 {
     struct core *c = i->rule->all->core;
@@ -239,11 +239,11 @@ static void overrule_others(const struct follow_item *i)
     }
 }
 
-static bool submit(struct follow_item *i, const struct pending_request *w,
+static bool submit(struct follow_item *i, const struct copy_request *w,
                    const struct catalog_file *f, struct err *e)
 {
     overrule_others(i);
-    i->request = pending_enqueue(i->rule->all->core, w, f, e);
+    i->request = local_copies_enqueue(i->rule->all->core, w, f, e);
     return i->request != NULL;
 }
 
@@ -268,12 +268,12 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
-    struct pending_request w = make_request(i, f, held);
+    struct copy_request w = make_request(i, f, held);
     const struct manifest *m = find_reselected(i, &w, held);
     struct err e = {0};
 
     if (m != NULL && held->lacks_consent && !r->takes_hidden &&
-        pending_hidden_needs_consent(m, r->words)) {
+        hidden_consent_needs_consent(m, r->words)) {
         follow_order_ask_consent(i);
     } else if (!submit(i, &w, f, &e)) {
         follow_order_fail(i, FOLLOW_FAILED, e.text);

@@ -24,8 +24,8 @@
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_subtree.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/word_check.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/buf.h"
@@ -173,7 +173,7 @@ void follow_rule_release_request(struct follow_item *i)
 void follow_rule_cancel_order(struct follow_item *i)
 {
     if (follow_rule_has_order(i)) {
-        pending_cancel(i->request);
+        local_copies_cancel(i->request);
         follow_rule_release_request(i);
         i->rule->is_counted = false;
     }

@@ -4,8 +4,8 @@
  *
  * A rule is one `follow` command: a subscription to a group or to one item. It
  * has a follow_item for each item that it is not done with. An "order" is a
- * pending download (pending.h). A "volunteer" is a rule with --copies, which
- * downloads only items that have too few copies in the group.
+ * pending download (local_copies.h). A "volunteer" is a rule with --copies,
+ * which downloads only items that have too few copies in the group.
  */
 #ifndef P2P_ENGINE_FOLLOW_RULE_H
 #define P2P_ENGINE_FOLLOW_RULE_H
@@ -24,7 +24,7 @@ struct follow_item {
     enum follow_state state;
     struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
-    struct pending_item *request;        /* its download; or NULL */
+    struct open_request *request;        /* its download; or NULL */
     struct follow_item **admission_slot; /* see follow_rule_watch_request() */
     uint64_t cost;                       /* bytes counted against --max */
     uint64_t held_size; /* size of the copy that the update replaces */

@@ -18,7 +18,7 @@
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"

@@ -11,7 +11,7 @@
 #define P2P_ENGINE_FOLLOW_RUN_H
 
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 
 struct catalog;
 

@@ -20,7 +20,7 @@
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -67,7 +67,7 @@ static bool is_stored(const struct follow_rule *r)
 
 static struct follow_rule *first_rule(const struct core *c)
 {
-    const struct follows *all = pending_follower_arg(c);
+    const struct follows *all = local_copies_follower_arg(c);
 
     return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
 }

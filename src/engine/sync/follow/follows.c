@@ -30,8 +30,8 @@
 #include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/path_check/path_root.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/announce.h"
@@ -715,7 +715,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     TAILQ_INIT(&all->rules);
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
-    pending_set_follower(c, &follow_admit_follower, all);
+    local_copies_set_follower(c, &follow_admit_follower, all);
     index_observe(c->index, follow_run_on_row, all);
     index_observe_copies(c->index, follow_run_on_copy, all);
     filelist_set_followed(c->files, is_followed, all);
@@ -741,7 +741,7 @@ void follows_close(struct core *c)
     if (all != NULL) {
         index_unobserve(c->index, all); /* once for each observer */
         index_unobserve(c->index, all);
-        pending_set_follower(c, NULL, NULL);
+        local_copies_set_follower(c, NULL, NULL);
         follow_timing_close(all);
         timer_free(all->soon);
         timer_free(all->tick);

@@ -14,15 +14,15 @@ struct group;
 struct index_row;
 struct listing;
 
-/* Load the stored rules; call after pending_load(). `on_rules` runs whenever a
- * rule has been added or has ended. `is_dismissed` tells whether the user has
- * dismissed the warning about a damaged copy. */
+/* Load the stored rules; call after local_copies_load(). `on_rules` runs
+ * whenever a rule has been added or has ended. `is_dismissed` tells whether the
+ * user has dismissed the warning about a damaged copy. */
 void follows_open(struct core *c, void (*on_rules)(struct core *c),
                   bool (*is_dismissed)(struct core *c,
                                        const struct index_row *row));
-/* End all rules; their records stay. Call before pending_stop(). */
+/* End all rules; their records stay. Call before local_copies_stop(). */
 void follows_stop(struct core *c);
-/* Call after the workers have ended, and before pending_close(). */
+/* Call after the workers have ended, and before local_copies_close(). */
 void follows_close(struct core *c);
 
 /* The handlers of the three commands. */

@@ -33,10 +33,10 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follows_internal.h"
-#include "engine/sync/pending/pending_control.h"
-#include "engine/sync/pending/pending.h"
-#include "engine/sync/pending/original.h"
-#include "engine/sync/pending/word_check.h"
+#include "engine/sync/local_copies/request_control.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/original.h"
+#include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/intl.h"
@@ -250,7 +250,7 @@ static struct follow_rule *make_rule(struct pending_follow *p,
     choose_original(r, p);
     choose_selection(r, p, model);
     choose_limits(r, command, before);
-    choose_keeping(r, pending_keep_choice(command), model);
+    choose_keeping(r, local_copies_keep_choice(command), model);
     r->progress_ms = follow_rule_now_ms(r);
     return r;
 }
@@ -461,7 +461,8 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         inherit_only(&command->only, old);
         p->exclusions = selection_copy(old->words);
         selection_drop(&p->exclusions, SELECT_ONLY, NULL);
-        if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
+        if (old->keeps_deleted &&
+            local_copies_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }
     }
@@ -590,7 +591,7 @@ void follows_follow(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
     } else if (!core_refuse_without_tracker(c, command->request) &&
-               !pending_refuse_options(c, command)) {
+               !local_copies_refuse_options(c, command)) {
         p = task_new(c, command, &follow_task);
         p->has_into = command->path != NULL;
         p->usual = mem_strdup(core_download_dir(c, command->request));
@@ -764,7 +765,7 @@ void follows_note_command(struct core *c, const struct command *command)
         } else {
             note_removal(c, row);
         }
-        decline(c, pending_control_named(c, command), command);
+        decline(c, request_control_named(c, command), command);
     }
     while (command->kind == COMMAND_CLEAR &&
            (row = index_next(c->index, NULL, &cursor)) != NULL) {

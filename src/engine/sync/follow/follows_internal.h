@@ -5,13 +5,13 @@
 #define P2P_ENGINE_FOLLOWS_INTERNAL_H
 
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/pending/pending.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "util/err.h"
 
 /* The engine's rules; NULL before follows_open() and after follows_close(). */
 static inline struct follows *follows_of(const struct core *c)
 {
-    return c->pending != NULL ? pending_follower_arg(c) : NULL;
+    return c->pending != NULL ? local_copies_follower_arg(c) : NULL;
 }
 
 /* A disk job that checks the directories of rules, and adds any problem to the

@@ -20,7 +20,7 @@
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_parts.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"

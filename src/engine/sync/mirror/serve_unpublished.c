@@ -15,7 +15,7 @@
 #include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"

@@ -12,7 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"

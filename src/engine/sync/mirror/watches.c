@@ -30,7 +30,7 @@
 #include "engine/sync/mirror/watches_row.h"
 #include "engine/sync/mirror/watches_strays.h"
 #include "engine/sync/path_check/path_look.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharecmd.h"

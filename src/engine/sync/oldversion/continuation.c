@@ -13,7 +13,7 @@
 #include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/rows.h"

@@ -13,7 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/membership.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/oldversion/oldversion_parts.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/oldversion/oldversion_job.h"

@@ -8,7 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "util/mem.h"
 #include "wire/ignore.h"

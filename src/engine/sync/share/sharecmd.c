@@ -22,7 +22,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
-#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/namesake.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharing.h"

@@ -13,7 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
-#include "engine/sync/pending/original.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"

@@ -672,7 +672,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
 }
 
 struct index_key transfer_download(struct core *c, struct item_record *r,
-                                   struct pending_item *o, uint64_t request)
+                                   struct open_request *o, uint64_t request)
 {
     struct transfer *t = transfer_new(c, r, FILEJOB_DOWNLOAD);
     struct transfer_ask ask = {.order = o};

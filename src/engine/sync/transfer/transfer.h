@@ -30,7 +30,7 @@ struct index_row;
 struct item_record;
 struct listing;
 struct membership;
-struct pending_item;
+struct open_request;
 struct conn;
 struct server_item_stats;
 struct event_pieces;
@@ -44,7 +44,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
 
 /* The same for a new download, which `o` waits for. */
 struct index_key transfer_download(struct core *c, struct item_record *r,
-                                   struct pending_item *o, uint64_t request);
+                                   struct open_request *o, uint64_t request);
 
 /* transfer_of() the row of this listing, or of transfer_row_named(). */
 struct transfer *transfer_find_listed(struct core *c, const struct listing *l);

@@ -8,7 +8,7 @@
 
 struct bitfield;
 struct core;
-struct pending_item;
+struct open_request;
 struct transfer;
 
 /* The event that a command waits for. A repair passes through all goals but the
@@ -34,7 +34,7 @@ typedef void (*transfer_repair_fn)(struct core *c, const uint8_t hash[32],
 struct transfer_ask {
     /* A pending download that waits together with the command, or without one;
      * or NULL. */
-    struct pending_item *order;
+    struct open_request *order;
     /* The files that are wanted. NULL: the current selection, even if files in
      * it were changed locally. */
     struct bitfield *files;

@@ -42,7 +42,7 @@ struct waiting {
     enum transfer_scope scope;
     bool was_whole; /* every file was selected and complete when it came */
     bool pauses;    /* its end pauses a download that nobody else awaits */
-    struct pending_item *order; /* as in struct transfer_ask */
+    struct open_request *order; /* as in struct transfer_ask */
     bool needs_intact;          /* it fails if a wanted file was changed here */
     struct map *paths;          /* the set of wanted files; NULL: all */
     transfer_reply_fn reply;    /* GOAL_SETTLED */

@@ -253,7 +253,7 @@ static uint64_t transfer_waiter_end(struct waiting *w, int code,
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    struct pending_item *o = w->order;
+    struct open_request *o = w->order;
     const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/local_copies/request_path.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/naming.h"
+#include "engine/local/index/additions_name.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "engine/local/disk/xattr_tag.h"
+#include "util/fd.h"
+#include "wire/manifest.h"
+
+/* Returns the copy that keeps `o` from this path, or NULL. A complete secondary
+ * copy does not, since its disk may have been replaced. But an unfinished one
+ * of another item goes on writing there without a command. */
+static const struct index_row *find_owner(const struct open_request *o,
+                                          const char *directory,
+                                          const char *file_name)
+{
+    struct index *x = o->all->core->index;
+    const struct index_row *row = additions_find_owner(x, directory, file_name);
+
+    if (row != NULL) {
+        return row;
+    }
+    while ((row = index_at_copy(x, directory, file_name, row)) != NULL) {
+        if (row->state == INDEX_INCOMPLETE && !additions_is_row(row) &&
+            !index_is_of(row, &o->attempt->listing)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+enum item_entry request_path_entry(const struct open_request *o,
+                                   const char *directory, const char *file_name)
+{
+    const struct index_row *row = find_owner(o, directory, file_name);
+    char *above = mem_strdup(directory), *slash;
+
+    while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
+        *slash = '\0';
+        row = additions_find_owner(o->all->core->index,
+                                   slash > above ? above : "/", slash + 1);
+        row = row != NULL && row->is_original ? row : NULL;
+    }
+    free(above);
+    return row != NULL ? ITEM_ENTER_WHOLE
+           : o->adopts ? ITEM_ENTER_ANY
+                       : ITEM_ENTER_COPY;
+}
+
+/* Returns `name` with `tag` before its extension: "IMG_0001 (bob).JPG". If that
+ * would be too long, returns the name unchanged, and it is later refused like
+ * any name that is taken. The caller frees the result. */
+static char *with_tag(const char *name, bool is_directory, const char *tag)
+{
+    const char *dot = is_directory ? NULL : strrchr(name + 1, '.');
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+
+    if (strlen(name) + strlen(tag) + 3 > TEXT_COMPONENT_MAX) {
+        return mem_strdup(name);
+    }
+    return mem_printf("%.*s (%s)%s", (int)stem, name, tag, name + stem);
+}
+
+char *request_path_new_name(const struct open_request *o,
+                            const struct manifest *m)
+{
+    const char *usual = o->file_name != NULL ? o->file_name : naming_usual(m);
+    const struct index_row *there =
+        find_owner(o, o->destination->directory, usual);
+    char *name = mem_strdup(usual);
+
+    if (there == NULL || strcmp(usual, naming_usual(m)) != 0) {
+        return name;
+    }
+    if (strcmp(there->by, o->by) != 0) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->attempt->publisher);
+        there = find_owner(o, o->destination->directory, name);
+    }
+    if (there != NULL && o->group != NULL && strcmp(there->by, o->by) == 0 &&
+        !text_equal(there->group, o->group)) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->group);
+        for (char *at = name; (at = strchr(at, '/')) != NULL;) {
+            *at = '_'; /* a group's name may have slashes */
+        }
+    }
+    return name;
+}
+
+const char *request_path_name(const struct open_request *o,
+                              const struct transfer *t)
+{
+    const char *usual = naming_usual(transfer_manifest(t));
+    const char *name = o->file_name != NULL ? o->file_name : usual;
+
+    return strcmp(name, usual) == 0 &&
+                   strcmp(o->destination->directory, transfer_directory(t)) ==
+                       0 &&
+                   (transfer_names_is_renamed(t) ||
+                    find_owner(o, o->destination->directory, name) != NULL)
+               ? NULL
+               : name;
+}
+
+/* Whether the index has a copy of the item at this path, or the profile a
+ * base. */
+static bool is_copy(const struct open_request *o, const char *directory,
+                    const char *file_name)
+{
+    const struct index_row there = {.group_id = o->group_id,
+                                    .by = o->by,
+                                    .name = o->name,
+                                    .directory = directory,
+                                    .file_name = file_name};
+    uint8_t key[ITEM_COPY_KEY];
+
+    indexrow_copy_key(&there, key);
+    return index_copy_at(o->all->core->index, &o->attempt->listing, directory,
+                         file_name) != NULL ||
+           item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
+}
+
+/* If the target is another path to the directory of an existing copy, switches
+ * to the path that the copy's row has, so that the copy is recognised. */
+static void respell_target(struct open_request *o)
+{
+    const struct index_row *row = NULL, *found = NULL;
+
+    while (o->request != 0 && (row = index_named_copy(o->all->core->index,
+                                                      o->name, row)) != NULL) {
+        if (row->order != NULL || !index_is_of(row, &o->attempt->listing) ||
+            (o->file_name != NULL ? strcmp(o->file_name, row->file_name) != 0
+                                  : !row->has_own_name)) {
+            continue;
+        }
+        if (strcmp(row->directory, o->destination->directory) == 0) {
+            return;
+        }
+        found =
+            transfer_row_is_in(row, o->destination->directory) ? row : found;
+    }
+    if (found != NULL) {
+        request_queue_set_destination(o, found->directory, o->file_name);
+    }
+}
+
+/* Whether the directory `path` has this item's extended attribute
+ * (xattr_tag.h). This does I/O on the loop's thread, so it is tried only for a
+ * command, which has just examined that path. */
+static bool has_mark(const struct open_request *o, const char *path)
+{
+    const int dir =
+        o->request != 0
+            ? open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
+            : -1;
+    uint8_t item[XATTR_TAG_ITEM];
+    struct xattr_tag found;
+    const bool is_marked = dir >= 0 && xattr_tag_read(dir, ".", &found);
+
+    fd_close(dir);
+    xattr_tag_item(o->group_id, o->by, o->name, item);
+    return is_marked && memcmp(found.item, item, sizeof item) == 0;
+}
+
+/* If the target directory is itself a copy of the item, makes its parent the
+ * target, and its last component the file name. */
+static void step_out_of_copy(struct open_request *o)
+{
+    const char *path = o->destination->directory, *slash = strrchr(path, '/');
+    char *above;
+
+    if (slash == NULL) {
+        return;
+    }
+    above = mem_strndup(path, slash > path ? (size_t)(slash - path) : 1);
+    if (is_copy(o, above, slash + 1) || has_mark(o, path)) {
+        request_queue_set_destination(o, above, slash + 1);
+    }
+    free(above);
+}
+
+void request_path_fix_target(struct open_request *o, bool is_folder)
+{
+    if (o->target != TARGET_ANYWHERE && o->file_name == NULL && is_folder) {
+        step_out_of_copy(o);
+    }
+    if (o->target != TARGET_ANYWHERE) {
+        respell_target(o);
+    }
+}

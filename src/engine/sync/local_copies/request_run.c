@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/local_copies/request_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/updatenews.h"
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/selection/selection.h"
+#include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/step_loop.h"
+#include "engine/sync/lookup/group_search.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
+#include "engine/sync/transfer/transfer_secondary.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "wire/manifest.h"
+
+enum { SUCCESSOR_MS = 3000 /* how long to wait for a next version */ };
+
+/* ---- The file list ------------------------------------------------------ */
+
+static const struct catalog_file *choose(const struct open_request *o,
+                                         const struct catalog *k, struct err *e)
+{
+    const struct catalog_file *f;
+
+    if (o->by == NULL) {
+        return catalog_choose(k, o->name, e);
+    }
+    for (f = catalog_named(k, o->name); f != NULL; f = catalog_next_named(f)) {
+        struct listing l = catalog_listing(f);
+
+        if (f->publisher != NULL && strcmp(f->by, o->by) == 0 &&
+            (o->is_pinned ? f->serial == o->serial
+                          : !catalog_is_older(k, &l))) {
+            return f;
+        }
+    }
+    err_set(e, P2P_ENOENT, _("it is no longer shared with %s"), o->group);
+    return NULL;
+}
+
+static void set_version(struct open_request *o, const struct listing *l,
+                        const char *publisher, bool is_folder)
+{
+    struct request_attempt *a = o->attempt;
+
+    a->is_listed = true;
+    o->is_anew = false;
+    a->listing = *l;
+    snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
+    request_store_bind(o, l);
+    request_store_inherit_place(o);
+    request_path_fix_target(o, is_folder);
+}
+
+/* A typed name that matches no item may be FOLDER/PATH, which means --only PATH
+ * of that folder. If so, rewrites the request and returns true. */
+static bool take_inside(struct open_request *o, const struct catalog *k)
+{
+    const size_t length = o->by == NULL && o->only == NULL
+                              ? catalog_folder_length(k, o->name)
+                              : 0;
+
+    if (length > 0) {
+        o->only = mem_strdup(o->name + length + 1);
+        o->name[length] = '\0';
+        o->updates_original = false;
+        mem_set_string(&o->attempt->words, o->name);
+        o->attempt->err = (struct err){0};
+    }
+    return length > 0;
+}
+
+/* If the typed name may be a served path, ends `o`, passes its command on and
+ * returns true. `f` is the item of that name, or NULL. */
+static bool pass_on_path(struct open_request *o, const struct catalog *k,
+                         const struct catalog_file *f)
+{
+    struct core *c = o->all->core;
+    struct command *command = o->command;
+    served_path_cb *on_path = o->on_path;
+    bool is_path = false;
+
+    o->command = NULL;
+    if (command != NULL && o->request != 0) {
+        is_path = catalog_paths_has_file(k, o->name) ||
+                  (f == NULL ? catalog_paths_has(k, o->name)
+                             : catalog_paths_prefers_directory(
+                                   k, o->name, command->name_as_path));
+    }
+    if (is_path) {
+        mem_set_string(&command->group, o->group);
+        task_disown(c, o->request, o);
+        o->request = 0;
+        request_store_drop(o);
+        on_path(c, command);
+    }
+    command_free(command);
+    return is_path;
+}
+
+static void ask_list(struct open_request *o);
+
+static void take_list(struct open_request *o, const struct catalog *k,
+                      struct err *e)
+{
+    const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
+
+    if (k != NULL && pass_on_path(o, k, f)) {
+        return;
+    }
+    if (f == NULL && k != NULL && e->code == P2P_ENOENT && take_inside(o, k)) {
+        ask_list(o);
+        return;
+    }
+    if (f != NULL) {
+        struct listing l = catalog_listing(f);
+
+        o->is_pinned |= listing_name_in(o->name) != o->name &&
+                        strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
+        o->is_unlisted = f->is_nearby;
+        set_version(o, &l, f->publisher, f->is_directory);
+    } else if (k != NULL && o->by != NULL && o->request == 0 &&
+               (o->is_unlisted || !route_is_open(o->all->core, o->group))) {
+        /* A missing entry proves no withdrawal here: the members who offered
+         * the item are offline, or the tracker has not been asked. */
+        request_attempt_defer(o, o->is_unlisted ? OBSTACLE_NO_HOLDER
+                                                : OBSTACLE_NO_TRACKER);
+        return;
+    }
+    step_loop_run(o, NULL);
+}
+
+static void on_stored_list(void *arg, int code, const char *text,
+                           const struct catalog *k)
+{
+    struct open_request *o = request_attempt_resume(arg);
+
+    (void)code;
+    (void)text;
+    if (o != NULL) {
+        take_list(o, k, &(struct err){0});
+    }
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct open_request *o = request_attempt_resume(arg);
+
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        request_attempt_set_error(o, code, text);
+    }
+    if (code != 0 && o->request != 0 && !request_attempt_has_group(o) &&
+        !request_attempt_is_tracker_away(code)) {
+        request_attempt_refuse(o); /* a local copy may be outdated */
+    } else if (request_attempt_is_tracker_away(code) &&
+               request_attempt_has_group(o)) {
+        filelist_ask_stored(o->all->core->files, o->group, o->name,
+                            on_stored_list, request_attempt_await(o, false));
+    } else {
+        take_list(o, k, &o->attempt->err);
+    }
+}
+
+/* Requests the group's file list. A command asks for the newest list; queued
+ * downloads share the cached one while that is current. */
+static void ask_list(struct open_request *o)
+{
+    struct filelist *files = o->all->core->files;
+
+    if (o->request == 0 &&
+        (filelist_is_current(files, o->group) ||
+         (o->is_unlisted && filelist_has_neighbours(files, o->group)))) {
+        filelist_ask_stored(files, o->group, o->name, on_list,
+                            request_attempt_await(o, false));
+    } else {
+        filelist_ask(files, o->group, o->name, on_list,
+                     request_attempt_await(o, true));
+    }
+}
+
+static void on_found(void *arg, int code, const char *text, const char *group)
+{
+    struct open_request *o = request_attempt_resume(arg);
+
+    if (o != NULL && code != 0) {
+        request_attempt_fail(o, code, text);
+    } else if (o != NULL) {
+        o->group = mem_strdup(group);
+        ask_list(o);
+    }
+}
+
+static void begin_attempt(struct open_request *o)
+{
+    request_store_move(o, REQUESTS_STARTING);
+    o->attempt = mem_calloc(1, sizeof *o->attempt);
+    o->attempt->order = o;
+    o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
+                                                            : ITEM_CLAIM_VACANT;
+    o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
+    o->attempt->words = mem_strdup(o->name);
+    request_attempt_own(o);
+    request_store_inherit_place(o);
+    timer_start(o->all->soon, 0);
+}
+
+void request_run_begin(struct open_request *o)
+{
+    begin_attempt(o);
+    if (o->all->core->session == NULL) {
+        request_attempt_set_error(o, P2P_ENOTRACKER, NULL);
+        step_loop_run(o, NULL);
+    } else if (o->group != NULL) {
+        ask_list(o);
+    } else {
+        group_search_start(o->all->core, o->name, on_found,
+                           request_attempt_await(o, true));
+    }
+}
+
+void request_run_known(struct open_request *o, const struct listing *l,
+                       const char *publisher, struct manifest *m)
+{
+    begin_attempt(o);
+    o->attempt->manifest = m;
+    set_version(o, l, publisher, m->is_directory);
+    step_loop_run(o, NULL);
+}
+
+/* ---- A replaced version ------------------------------------------------- */
+
+static void await_successor(struct open_request *o)
+{
+    const struct catalog *k = filelist_loaded(o->all->core->files, o->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, o->name) : NULL;
+
+    while (f != NULL && (strcmp(f->by, o->by) != 0 || f->serial <= o->serial)) {
+        f = catalog_next_named(f);
+    }
+    if (f != NULL && request_store_is_paused(o)) {
+        request_store_set_paused(o, true);
+    } else if (f != NULL) {
+        o->attempt->has = PENDING_HAS_WISH;
+        ask_list(o);
+    } else if (loop_now_ms(o->all->core->loop) - o->attempt->begun_ms >=
+               SUCCESSOR_MS) {
+        request_attempt_set_error(o, P2P_ENOENT,
+                                  _("it was withdrawn from its group"));
+        request_attempt_refuse(o);
+    }
+}
+
+bool request_run_replaced(struct open_request *o)
+{
+    if (o->is_pinned || o->by == NULL || o->cause == OBSTACLE_FAILED) {
+        return false;
+    }
+    request_store_move(o, REQUESTS_HELD); /* that ends its attempt */
+    begin_attempt(o);
+    o->attempt->has = PENDING_HAS_REPLACED_VERSION;
+    return true;
+}
+
+static bool take_replacement(struct open_request *o,
+                             const struct index_row *row)
+{
+    if (row->wish != INDEX_NEWEST || transfer_is_going(row->transfer)) {
+        return false;
+    }
+    /* A rule may give the next version another selection. */
+    transfer_promise_note(&o->promise, row->transfer);
+    return request_run_replaced(o);
+}
+
+/* ---- With the transfer -------------------------------------------------- */
+
+/* Handles a failed transfer. If the transfer could not be opened, its row is
+ * already gone; when the reason was lack of space, the download waits for
+ * space. */
+static void after_failure(struct open_request *o)
+{
+    const struct err *e = &o->attempt->err;
+
+    if (o->attempt->is_new && err_is_no_room(e->code) &&
+        request_attempt_held(o) == NULL) {
+        o->destination->refusal = *e;
+        o->destination->refused_ms = loop_now_ms(o->all->core->loop);
+        request_attempt_defer(o, item_facts_disk_obstacle(o));
+    } else {
+        request_attempt_refuse(o);
+    }
+}
+
+/* Puts the path of an updated copy into the command's answer, because the copy
+ * may be in any directory, and a script sees no notices. */
+static void say_where(const struct open_request *o)
+{
+    char *name = spelling_shown(o->name);
+    char *where = mem_printf(_("%s is up to date: %s/%s"), name,
+                             o->attempt->directory, o->attempt->file_name);
+
+    task_set_text(o->all->core, o->request, where);
+    free(where);
+    free(name);
+}
+
+static void grow_window(const struct open_request *o)
+{
+    if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
+        !o->attempt->is_late) {
+        o->author->window = itemwindow_grow(o->author->window, o->size);
+    }
+}
+
+static void ask_again(struct open_request *o)
+{
+    o->attempt->has = PENDING_HAS_WISH;
+    o->attempt->look = (struct path_finding){0};
+}
+
+/* Whether the finished copy `row` lacks files that were promised to the
+ * command. If so, the attempt is set to fail. Before that, --only is applied
+ * once more, since it adds files that a rule's --only has dropped. */
+static bool breaks_promise(struct open_request *o, const struct index_row *row)
+{
+    struct file_selection *asked = NULL;
+    char *why;
+
+    selection_add(&asked, SELECT_ONLY, o->only);
+    why = transfer_promise_error(row->transfer, o->promise, asked);
+    selection_clear(&asked);
+    if (why == NULL) {
+        return false;
+    }
+    if (o->only != NULL && !o->has_repeated) {
+        o->has_repeated = true;
+        ask_again(o);
+    } else {
+        request_attempt_set_error(o, P2P_ENOENT, why);
+    }
+    free(why);
+    return true;
+}
+
+/* Takes the download, and its command, back from the transfer. */
+static void take_back(struct open_request *o)
+{
+    request_attempt_own(o);
+    request_store_move(o, REQUESTS_STARTING);
+}
+
+bool request_run_take_end(struct open_request *o, const struct index_row *row,
+                          int code, const char *why)
+{
+    const bool has_command = o->request != 0;
+
+    if (o->all->core->is_stopping) {
+        request_store_free(o); /* the next start checks whether it began */
+        return false;
+    }
+    timer_start(o->all->soon, 0);
+    if (code == P2P_ECANCELED && take_replacement(o, row)) {
+        return true;
+    }
+    if (code == 0 && has_command && breaks_promise(o, row)) {
+        take_back(o);
+        return true;
+    }
+    if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
+        !(o->is_interactive && task_text(o->all->core, o->request) != NULL)) {
+        say_where(o);
+    }
+    /* A former main copy that needed no update gets its role back, unless
+     * another command, such as undo, is about to fill that role. */
+    if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
+        o->attempt->claim == ITEM_CLAIM_ALWAYS &&
+        copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
+                         COPYLOCK_MAIN) == NULL) {
+        transfer_secondary_assign(
+            o->all->core,
+            (struct role_change){row->name,
+                                 index_find(o->all->core->index, &row->key),
+                                 true, 0});
+    }
+    if (code == 0 && row->role == INDEX_FURTHER) {
+        struct listing l;
+
+        indexrow_listing(row, &l);
+        updatenews_check_backup(o->all->core, o->request, row->group, &l);
+    }
+    /* The command joined a follow rule's update, which restores no deleted
+     * files. A command must restore them, so reconcile once more. */
+    if (code == 0 && has_command && o->attempt->has_joined_rule) {
+        ask_again(o);
+    } else if (code == 0 || code == P2P_ECANCELED ||
+               (has_command && !err_is_no_room(code))) {
+        if (!has_command && code == 0) {
+            grow_window(o);
+            request_store_tally(o, 0, NULL);
+        }
+        request_store_drop(o);
+        return false;
+    } else {
+        request_attempt_set_error(o, code, why);
+    }
+    take_back(o);
+    return true;
+}
+
+void request_run_continue(struct open_request *o)
+{
+    if (o->attempt == NULL || o->attempt->is_busy) {
+        return;
+    }
+    switch (o->attempt->has) {
+    case PENDING_HAS_WISH:
+        step_loop_run(o, NULL);
+        break;
+    case PENDING_HAS_TRANSFER:
+        after_failure(o);
+        break;
+    case PENDING_HAS_REPLACED_VERSION:
+        await_successor(o);
+        break;
+    }
+}

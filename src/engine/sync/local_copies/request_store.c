@@ -1,0 +1,790 @@
+/* SPDX-License-Identifier: MIT */
+/* A pending download is stored in the table "orders", under the `copy` key of
+ * its row. The value (pack.h) has: the STORED_ flags, the typed name if it is
+ * unresolved, `only`, the message of a failure, the row as indexrow.c encodes
+ * it, `anew_directory`, the filter, and the inherited filter if there is one.
+ */
+#include "config.h"
+
+#include "engine/sync/local_copies/request_store.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/core/diary/updatenews.h"
+#include "engine/core/session/tracker_offline_text.h"
+#include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/selection/selection.h"
+#include "engine/sync/local_copies/plan_target.h"
+#include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/destination.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    STORED_USUAL = 1,
+    STORED_FILE_NAME = 2,
+    STORED_NO_DISK = 4,
+    STORED_ADOPTS = 8,
+    STORED_ORIGINAL = 16,
+    STORED_HIDDEN = 32,
+    STORED_KEEP = 256,
+    STORED_NO_KEEP = 512,
+    STORED_FOR_LINK = 1024
+};
+
+struct local_copies *request_store_of(const struct core *c)
+{
+    return (struct local_copies *)c->pending;
+}
+
+static struct profiledb *db_of(const struct local_copies *all)
+{
+    return profile_db(all->core->profile);
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+static char *copy_unless_empty(const char *text)
+{
+    return text[0] != '\0' ? mem_strdup(text) : NULL;
+}
+
+/* ---- In memory ---------------------------------------------------------- */
+
+static struct open_request *allocate(struct local_copies *all, const char *name,
+                                     const char *directory)
+{
+    struct open_request *o = mem_calloc(1, sizeof *o);
+
+    o->all = all;
+    o->traits = request_source_traits(SOURCE_GET);
+    o->name = mem_strdup(name);
+    o->destination = destination_get(&all->targets, directory);
+    o->list = REQUESTS_STARTING;
+    TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
+    return o;
+}
+
+struct open_request *request_store_new(struct local_copies *all,
+                                       const char *group, const char *words,
+                                       const char *directory)
+{
+    struct open_request *o = allocate(all, words, directory);
+    char *key = mem_printf("%s/%s", or_empty(group), words);
+
+    o->group = mem_strdup(group);
+    o->rank = ++all->last_rank;
+    sha256_digest(key, strlen(key), o->hash);
+    memset(o->hash, 0, INDEX_HASH / 2);
+    free(key);
+    return o;
+}
+
+void request_store_free_attempt(struct request_attempt *a)
+{
+    manifest_free(a->manifest);
+    free(a->words);
+    free(a->directory);
+    free(a->file_name);
+    free(a);
+}
+
+static void end_attempt(struct open_request *o)
+{
+    if (o->attempt != NULL && o->attempt->is_busy) {
+        o->attempt->order = NULL;
+    } else if (o->attempt != NULL) {
+        request_store_free_attempt(o->attempt);
+    }
+    o->attempt = NULL;
+}
+
+static struct author_window *author_of(const struct open_request *o)
+{
+    struct author_window *a = map_get_text(o->all->authors, or_empty(o->by));
+
+    if (a == NULL) {
+        a = mem_calloc(1, sizeof *a);
+        TAILQ_INIT(&a->ready[REQUESTS_SMALL]);
+        TAILQ_INIT(&a->ready[REQUESTS_LARGE]);
+        a->window = ITEMWINDOW_MIN;
+        map_put_text(o->all->authors, or_empty(o->by), a);
+    }
+    return a;
+}
+
+static void leave_list(struct open_request *o)
+{
+    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    if (o->list < REQUESTS_STARTING) {
+        TAILQ_REMOVE(&o->author->ready[o->list], o, author_link);
+    }
+}
+
+void request_store_move(struct open_request *o, enum request_list list)
+{
+    leave_list(o);
+    o->list = list;
+    TAILQ_INSERT_TAIL(&o->all->lists[list], o, link);
+    if (list < REQUESTS_STARTING) {
+        o->author = author_of(o);
+        TAILQ_INSERT_TAIL(&o->author->ready[list], o, author_link);
+    }
+    if (list != REQUESTS_STARTING && list != REQUESTS_RUNNING) {
+        end_attempt(o);
+    }
+}
+
+void request_store_make_ready(struct open_request *o)
+{
+    const struct index_row *row = request_store_row(o);
+
+    request_store_move(o, o->size > TRANSFER_QUEUE_SMALL ? REQUESTS_LARGE
+                                                         : REQUESTS_SMALL);
+    if (o->cause != OBSTACLE_NONE && row != NULL) {
+        index_changed(o->all->core->index, row);
+    }
+    o->cause = OBSTACLE_NONE;
+    mem_set_string(&o->detail, NULL);
+}
+
+static void tell_owner(struct open_request *o, struct request_result result)
+{
+    request_result_cb *on_result = o->on_result;
+    void *owner = o->owner;
+
+    o->on_result = NULL;
+    o->owner = NULL;
+    if (on_result != NULL) {
+        on_result(owner, result);
+    }
+}
+
+void request_store_free(struct open_request *o)
+{
+    tell_owner(o, (struct request_result){.code = P2P_ECANCELED});
+    leave_list(o);
+    destination_unref(o->destination);
+    end_attempt(o);
+    free(o->group);
+    free(o->group_id);
+    free(o->by);
+    free(o->name);
+    free(o->file_name);
+    free(o->only);
+    selection_clear(&o->filter);
+    selection_clear(&o->inherited_filter);
+    selection_clear(&o->promise);
+    free(o->anew_directory);
+    free(o->detail);
+    command_free(o->command);
+    free(o);
+}
+
+/* ---- Rows --------------------------------------------------------------- */
+
+struct index_row *request_store_row(const struct open_request *o)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_with_hash(o->all->core->index, o->hash, row);
+    } while (row != NULL && row->order != o);
+    return row;
+}
+
+struct open_request *request_store_next(const struct local_copies *all,
+                                        const uint8_t hash[INDEX_HASH],
+                                        const struct open_request *after)
+{
+    const struct index_row *row =
+        after != NULL ? request_store_row(after) : NULL;
+
+    do {
+        row = index_with_hash(all->core->index, hash, row);
+    } while (row != NULL && row->order == NULL);
+    return row != NULL ? row->order : NULL;
+}
+
+bool request_store_is_paused(const struct open_request *o)
+{
+    const struct index_row *row = request_store_row(o);
+
+    return row != NULL && row->is_paused;
+}
+
+void request_store_hide(struct open_request *o)
+{
+    struct index_row *row = request_store_row(o);
+
+    if (row != NULL) {
+        index_remove(o->all->core->index, row);
+    }
+}
+
+/* The role of the pending row. A named destination gets a secondary copy if the
+ * item has a main download at another path, and that is not missing. */
+static enum index_role role_of(const struct open_request *o,
+                               const struct index_row *own)
+{
+    const struct index_row *row;
+    struct item_facts facts;
+    struct listing l;
+    bool stays_secondary;
+
+    if (o->by == NULL || !plan_target_names_path(o->target)) {
+        return INDEX_MAIN;
+    }
+    item_facts_gather(o, &facts);
+    stays_secondary = plan_target_stays_secondary(&facts, facts.progress.claim);
+    item_facts_close(&facts);
+    if (stays_secondary) {
+        return INDEX_FURTHER;
+    }
+    indexrow_listing(own, &l);
+    row = index_main(o->all->core->index, &l, INDEX_DOWNLOAD);
+    return row != NULL && !row->is_away &&
+                   !index_is_at(row, own->directory, own->file_name)
+               ? INDEX_FURTHER
+               : INDEX_MAIN;
+}
+
+static struct index_row row_of(const struct open_request *o)
+{
+    struct index_row row = {
+        .group = or_empty(o->group),
+        .group_id = or_empty(o->group_id),
+        .by = or_empty(o->by),
+        .name = listing_name_in(o->name),
+        .publisher = "",
+        .directory = o->destination->directory,
+        .file_name = request_queue_file_name(o),
+        .serial = o->serial,
+        .size = o->size,
+        .chosen_size = o->size,
+        .rank = o->rank,
+        .state = INDEX_INCOMPLETE,
+        .is_paused = request_store_is_paused(o),
+        .wish = o->is_pinned ? INDEX_THIS_VERSION : INDEX_NEWEST,
+        .is_partial = o->only != NULL,
+        .is_sequential = o->is_sequential,
+    };
+
+    memcpy(row.hash, o->hash, INDEX_HASH);
+    if (o->by != NULL) {
+        indexrow_copy_key(&row, row.copy);
+    } else {
+        memcpy(row.copy, o->hash, INDEX_HASH);
+    }
+    row.role = (uint8_t)role_of(o, &row);
+    return row;
+}
+
+/* Puts `row` into the index as the row of `o`. */
+static void show(struct open_request *o, struct index_row *row)
+{
+    const struct group *g =
+        o->by != NULL ? group_find(o->all->core, o->group) : NULL;
+    const struct roster_member *m =
+        g != NULL ? roster_find(group_roster(g), o->by) : NULL;
+
+    row->publisher = m != NULL ? m->card.name : "";
+    row->order = o;
+    index_set_role(o->all->core->index, index_put(o->all->core->index, row),
+                   (enum index_role)row->role);
+    o->all->stored += !o->is_stored;
+    o->is_stored = true;
+    o->row = row->key;
+}
+
+static void store(const struct open_request *o, const struct index_row *row)
+{
+    unsigned flags = (o->target == TARGET_ANYWHERE ? STORED_USUAL : 0) |
+                     (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->traits->keeps_selection ? 0 : STORED_FOR_LINK) |
+                     (o->keep == KEEP_ON ? STORED_KEEP : 0) |
+                     (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
+                     (o->updates_original ? STORED_ORIGINAL : 0) |
+                     (o->takes_hidden ? STORED_HIDDEN : 0) |
+                     (o->file_name != NULL ? STORED_FILE_NAME : 0) |
+                     (o->cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
+    size_t size;
+    uint8_t *encoded = indexrow_encode(row, &size);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, flags);
+    pack_text(&value, o->by == NULL ? o->name : NULL);
+    pack_text(&value, o->only);
+    pack_text(&value, o->cause == OBSTACLE_FAILED ? o->detail : NULL);
+    pack_bytes(&value, encoded, size);
+    pack_text(&value, o->anew_directory);
+    selection_pack(&value, o->filter);
+    if (o->inherited_filter != NULL) {
+        selection_pack(&value, o->inherited_filter);
+    }
+    profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
+                  buf_head(&value), buf_length(&value));
+    buf_close(&value);
+    free(encoded);
+}
+
+/* Returns another pending download that has a row for the copy `key`, or
+ * NULL. */
+static struct open_request *find_at(const struct open_request *o,
+                                    const struct index_key *key)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(o->all->core->index, listing_name_in(o->name),
+                               row);
+    } while (row != NULL && (row->order == NULL || row->order == o ||
+                             memcmp(row->copy, key->copy, INDEX_HASH) != 0));
+    return row != NULL ? row->order : NULL;
+}
+
+static void unstore(struct open_request *o)
+{
+    if (o->is_stored && find_at(o, &o->row) == NULL) {
+        profiledb_delete(db_of(o->all), PROFILEDB_ORDERS, o->row.copy,
+                         INDEX_HASH);
+    }
+    request_store_hide(o);
+    o->all->stored -= o->is_stored;
+    o->is_stored = false;
+}
+
+void request_store_drop(struct open_request *o)
+{
+    tell_owner(o, (struct request_result){.code = P2P_ECANCELED});
+    unstore(o);
+    request_store_free(o);
+}
+
+struct open_request *request_store_twin(const struct open_request *o)
+{
+    const struct index_row row = row_of(o);
+    struct open_request *twin = NULL;
+
+    do {
+        twin = request_store_next(o->all, o->hash, twin);
+    } while (twin == o ||
+             (twin != NULL && (row.role == INDEX_FURTHER ||
+                               row_of(twin).role == INDEX_FURTHER)));
+    return twin != NULL ? twin : find_at(o, &row.key);
+}
+
+void request_store_inherit_place(struct open_request *o)
+{
+    const struct open_request *twin = request_store_twin(o);
+
+    if (twin != NULL && twin->cause != OBSTACLE_FAILED &&
+        o->target == TARGET_ANYWHERE && twin->traits->is_stored) {
+        request_queue_set_destination(o, twin->destination->directory,
+                                      twin->file_name);
+        o->target = twin->target;
+        if (twin->anew_directory == NULL) {
+            mem_set_string(&o->anew_directory, NULL);
+        }
+    }
+}
+
+static void keep_words(struct file_selection **filter,
+                       const struct open_request *o)
+{
+    if (o->traits->keeps_selection) { /* a guest's request types no word */
+        selection_add(filter, SELECT_MERGED, o->only);
+    }
+}
+
+/* Merges the request of `twin` into `o`. Their file selections add up, as they
+ * do for a running download. */
+static void inherit(struct open_request *o, const struct open_request *twin)
+{
+    char *only = o->only != NULL && twin->only != NULL
+                     ? mem_printf("%s\n%s", twin->only, o->only)
+                     : NULL;
+    struct file_selection *filter = selection_copy(twin->filter);
+
+    /* A request without --only may still lack these files: a rule has words of
+     * its own, and an update keeps those of the copy. */
+    if (only == NULL) {
+        keep_words(&filter, twin);
+        keep_words(&filter, o);
+    }
+    /* A `get` without --only asks for more than the replaced copy had. */
+    if (o->inherited_filter == NULL &&
+        (o->only != NULL || !o->traits->has_typed_selection)) {
+        o->inherited_filter = selection_copy(twin->inherited_filter);
+    }
+    free(o->only);
+    o->only = only;
+    selection_append(&filter, o->filter);
+    selection_clear(&o->filter);
+    o->filter = filter;
+    if (!o->traits->keeps_selection && twin->traits->keeps_selection) {
+        o->traits = request_source_traits(SOURCE_GET);
+    }
+    o->is_sequential |= twin->is_sequential;
+    o->rank = twin->rank;
+    request_store_inherit_place(o);
+}
+
+static void tell_replaced(const struct open_request *o,
+                          const struct open_request *twin)
+{
+    const struct index_row now = row_of(o), before = row_of(twin);
+
+    if (!request_queue_has_same_path(o, twin)) {
+        core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
+                    _("%s will be downloaded to %s/%s instead of %s/%s"),
+                    now.name, now.directory, now.file_name, before.directory,
+                    before.file_name);
+    }
+}
+
+static void take_options(struct open_request *o,
+                         const struct open_request *twin)
+{
+    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
+    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
+        twin->traits->has_typed_selection &&
+        obstacle_has(twin->cause, OBSTACLE_NEEDS_SPACE)) {
+        task_set_text(
+            o->all->core, o->request,
+            _("This selection replaces that of the unfinished download"));
+    } else if (twin->cause != OBSTACLE_FAILED) {
+        inherit(o, twin);
+    }
+}
+
+static void replace_twin(struct open_request *o)
+{
+    struct open_request *twin = request_store_twin(o);
+
+    if (twin == NULL) {
+        return;
+    }
+    /* What was typed for one destination does not apply to another. */
+    if (o->target == TARGET_ANYWHERE || request_queue_has_same_path(o, twin)) {
+        take_options(o, twin);
+    }
+    if (twin->cause != OBSTACLE_FAILED && twin->request == 0 &&
+        twin->traits->reports_itself) {
+        tell_replaced(o, twin);
+    }
+    unstore(twin);
+    if (twin->request == 0) {
+        tell_owner(twin, (struct request_result){.is_superseded = true});
+        request_store_free(twin);
+    } else if (twin->list == REQUESTS_ASIDE) {
+        /* The twin has lost its row, so nobody could resume it. */
+        request_store_make_ready(twin);
+        timer_start(o->all->soon, 0);
+    }
+}
+
+static void keep(struct open_request *o, struct index_row *row)
+{
+    if (!index_key_equal(&row->key, &o->row)) {
+        unstore(o);
+    }
+    if (o->traits->is_stored) {
+        store(o, row);
+    }
+    show(o, row);
+}
+
+bool request_store_keep(struct open_request *o, struct err *e)
+{
+    struct index *x = o->all->core->index;
+    const struct index_row *there =
+        o->target == TARGET_EXACT_SECONDARY ? NULL : index_wanted(x, o->hash);
+    struct index_row row = row_of(o);
+
+    if (index_find(x, &row.key) != NULL ||
+        (there != NULL ? there->order == NULL
+                       : index_check_room(x, 1, e) < 0)) {
+        return false;
+    }
+    replace_twin(o);
+    row = row_of(o);
+    keep(o, &row);
+    return true;
+}
+
+void request_store_set_paused(struct open_request *o, bool is_paused)
+{
+    struct index_row row = row_of(o);
+
+    row.is_paused = is_paused;
+    if (is_paused) {
+        o->cause = OBSTACLE_NONE;
+        request_store_move(o, REQUESTS_ASIDE);
+    } else {
+        request_store_make_ready(o);
+    }
+    keep(o, &row);
+}
+
+bool request_store_hold(struct open_request *o, enum obstacle cause,
+                        const char *detail)
+{
+    const struct index_row *row = request_store_row(o);
+
+    o->cause = cause;
+    mem_set_string(&o->detail, detail);
+    request_store_move(o, cause == OBSTACLE_FAILED ? REQUESTS_ASIDE
+                                                   : REQUESTS_HELD);
+    if (row == NULL || o->list == REQUESTS_ASIDE || cause == OBSTACLE_AWAY) {
+        return request_store_keep(o, NULL);
+    }
+    index_changed(o->all->core->index, row); /* this cause is not stored */
+    return true;
+}
+
+void request_store_bind(struct open_request *o, const struct listing *l)
+{
+    uint8_t hash[INDEX_HASH];
+    bool was_stored = o->is_stored;
+
+    if (hex_decode(l->hash, hash, sizeof hash) < 0 ||
+        memcmp(hash, o->hash, sizeof hash) == 0) {
+        return;
+    }
+    unstore(o);
+    memcpy(o->hash, hash, sizeof hash);
+    mem_set_string(&o->group_id, l->group);
+    mem_set_string(&o->by, l->by);
+    mem_set_string(&o->name, l->name);
+    o->size = l->size;
+    o->serial = l->serial;
+    if (was_stored) {
+        (void)request_store_keep(o, NULL);
+    }
+}
+
+/* ---- After a start ------------------------------------------------------ */
+
+struct stored_pending {
+    uint64_t flags;
+    /* Each may be NULL. */
+    const char *words, *only, *failure, *anew_directory, *filter, *inherited;
+    struct index_row row;
+};
+
+static void restore(struct local_copies *all, struct stored_pending *s)
+{
+    struct index_row *row = &s->row;
+    struct open_request *o =
+        allocate(all, s->words != NULL ? s->words : row->name, row->directory);
+
+    memcpy(o->hash, row->hash, INDEX_HASH);
+    o->group = copy_unless_empty(row->group);
+    o->group_id = copy_unless_empty(row->group_id);
+    o->by = copy_unless_empty(row->by);
+    o->size = row->size;
+    o->serial = row->serial;
+    o->rank = row->rank;
+    o->target = (s->flags & STORED_USUAL) != 0 ? TARGET_ANYWHERE : TARGET_NAMED;
+    o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
+    if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
+        o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
+    }
+    o->traits = request_source_traits(
+        (s->flags & STORED_FOR_LINK) != 0 ? SOURCE_LINK : SOURCE_GET);
+    o->adopts = (s->flags & STORED_ADOPTS) != 0;
+    o->takes_hidden =
+        (s->flags & STORED_HIDDEN) != 0 || o->target == TARGET_NAMED;
+    o->is_pinned = row->wish == INDEX_THIS_VERSION;
+    o->is_sequential = row->is_sequential;
+    if ((s->flags & STORED_FILE_NAME) != 0) {
+        o->file_name = mem_strdup(row->file_name);
+    }
+    o->only = mem_strdup(s->only);
+    o->filter = selection_parse(s->filter);
+    o->inherited_filter = selection_parse(s->inherited);
+    o->anew_directory = mem_strdup(s->anew_directory);
+    o->detail = mem_strdup(s->failure);
+    o->cause = o->detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == OBSTACLE_NONE) {
+        o->cause = OBSTACLE_AWAY;
+        o->destination->mount.code = P2P_ENOENT; /* until the check has run */
+        (void)destination_is_fresh(o->destination, 0);
+    }
+    all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
+    all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
+    show(o, row);
+}
+
+static bool read_order(struct local_copies *all, const struct profiledb_row *r)
+{
+    struct unpack u = {.at = r->value, .left = r->size};
+    struct stored_pending s = {.flags = unpack_number(&u)};
+    const uint8_t *encoded;
+    size_t size = 0;
+
+    s.words = unpack_text(&u);
+    s.only = unpack_text(&u);
+    s.failure = unpack_text(&u);
+    encoded = unpack_bytes(&u, &size);
+    s.anew_directory = unpack_text(&u);
+    s.filter = unpack_text(&u);
+    s.inherited = u.left > 0 ? unpack_text(&u) : NULL;
+    if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
+        !indexrow_decode(r->key, encoded, size, &s.row) ||
+        s.row.state != INDEX_INCOMPLETE) {
+        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
+                    _("A download that had not begun is lost: its record was "
+                      "damaged. Ask for the file again."));
+        return false;
+    }
+    if (index_get(all->core->index, s.row.hash) != NULL ||
+        index_find(all->core->index, &s.row.key) != NULL) {
+        return false; /* its transfer had already begun */
+    }
+    restore(all, &s);
+    return true;
+}
+
+static void on_stored(void *arg, const struct profiledb_row *r)
+{
+    if (!read_order(arg, r)) {
+        profiledb_delete(db_of(arg), PROFILEDB_ORDERS, r->key, r->key_size);
+    }
+}
+
+static int compare_ranks(const void *left, const void *right)
+{
+    uint32_t a = (*(struct open_request *const *)left)->rank;
+    uint32_t b = (*(struct open_request *const *)right)->rank;
+
+    return (a > b) - (a < b);
+}
+
+/* Puts a restored download into its list. */
+static void enter_list(struct open_request *o)
+{
+    if (request_store_is_paused(o) || o->cause == OBSTACLE_FAILED) {
+        request_store_move(o, REQUESTS_ASIDE);
+    } else if (o->cause != OBSTACLE_NONE) {
+        request_store_move(o, REQUESTS_HELD);
+    } else {
+        request_store_make_ready(o);
+    }
+}
+
+void request_store_load(struct local_copies *all)
+{
+    struct open_request **sorted, *o;
+    size_t count = 0;
+
+    (void)profiledb_each(db_of(all), PROFILEDB_ORDERS, "", 0, on_stored, all);
+    sorted = mem_calloc(all->stored + 1, sizeof(struct open_request *));
+    TAILQ_FOREACH(o, &all->lists[REQUESTS_STARTING], link)
+    {
+        if (o->is_stored) {
+            sorted[count++] = o;
+        }
+    }
+    qsort(sorted, count, sizeof(struct open_request *), compare_ranks);
+    for (size_t i = 0; i < count; i++) {
+        enter_list(sorted[i]);
+    }
+    free(sorted);
+}
+
+/* ---- As people see it --------------------------------------------------- */
+
+void request_store_tally(struct open_request *o, int code, const char *why)
+{
+    struct request_tally *y = code == 0 ? &o->all->done : &o->all->failed;
+
+    if (!o->traits->reports_itself) {
+        tell_owner(o, (struct request_result){.code = code, .why = why});
+        return;
+    }
+    if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&
+        o->group != NULL) {
+        updatenews_end_download(o->all->core, o->group, o->name, why);
+    }
+    o->all->tallied_ms = loop_now_ms(o->all->core->loop);
+    if (y->count++ == 0) {
+        mem_set_string(&y->group, o->group);
+        mem_set_string(&y->name, o->name);
+        mem_set_string(&y->why, why);
+    }
+    timer_start(o->all->soon, 0);
+}
+
+char *request_store_awaits(const struct open_request *o, const char *why)
+{
+    const struct session *s = o->all->core->session;
+    struct route r = route_of(o->all->core, o->group);
+    char *advice = NULL, *text;
+
+    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
+            advice = tracker_offline_advice(u);
+        }
+    }
+    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
+                        "or a member who has the file can be reached%s%s"),
+                      why, advice != NULL ? ". " : "",
+                      advice != NULL ? advice : "");
+    free(advice);
+    return text;
+}
+
+/* The caller frees the result. */
+static char *explain(const struct open_request *o, enum obstacle obstacle)
+{
+    struct core *c = o->all->core;
+
+    if (obstacle == OBSTACLE_FAILED) {
+        return mem_strdup(o->detail);
+    }
+    if (obstacle != OBSTACLE_NO_TRACKER) {
+        return mem_strdup(_(obstacle_type(obstacle)->unbegun_sentence));
+    }
+    if (route_is_connecting(c, o->group)) {
+        return mem_strdup(_("connecting to the tracker"));
+    }
+    return request_store_awaits(o, route_absence(c, o->group));
+}
+
+int request_store_describe(const struct open_request *o, char **reason)
+{
+    enum obstacle obstacle = o->cause;
+
+    if (request_store_is_paused(o)) {
+        obstacle = OBSTACLE_PAUSED;
+    } else if (obstacle == OBSTACLE_NONE) {
+        obstacle = OBSTACLE_QUEUE;
+    }
+    if (reason != NULL) {
+        *reason = explain(o, obstacle);
+    }
+    return obstacle;
+}

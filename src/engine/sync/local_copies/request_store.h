@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: MIT */
+/* request_store: the lists that hold the pending downloads, and their rows in
+ * the index and in profile.db. Private to this folder. A "twin" is another
+ * pending download for the same copy. */
+#ifndef P2P_ENGINE_REQUEST_STORE_H
+#define P2P_ENGINE_REQUEST_STORE_H
+
+#include "engine/sync/local_copies/request_queue.h"
+
+struct local_copies *request_store_of(const struct core *c);
+
+/* Creates a download of the item that the user calls `words`. It begins in
+ * REQUESTS_STARTING, and is not stored. `group` may be NULL. */
+struct open_request *request_store_new(struct local_copies *all,
+                                       const char *group, const char *words,
+                                       const char *directory);
+/* Moves `o` to the end of `list`. That ends its attempt, unless the list is
+ * REQUESTS_STARTING or REQUESTS_RUNNING. */
+void request_store_move(struct open_request *o, enum request_list list);
+/* Moves `o` to REQUESTS_SMALL or REQUESTS_LARGE, and clears its cause. */
+void request_store_make_ready(struct open_request *o);
+
+/* Sets the item and version of `o` to those of `l`. A stored download is stored
+ * again, with a new row. Does nothing if the hash is unchanged. */
+void request_store_bind(struct open_request *o, const struct listing *l);
+
+/* Returns the twin of `o`, or NULL: another pending download that has a row,
+ * and wants either the same version as the main copy, or the same item at the
+ * same path. */
+struct open_request *request_store_twin(const struct open_request *o);
+
+/* If the user named no destination for `o`, gives it that of its twin, unless
+ * the twin has failed or belongs to a follow rule. */
+void request_store_inherit_place(struct open_request *o);
+
+/* Stores `o` and gives it a row in the index. It replaces its twin, which may
+ * be freed. Returns false if a copy of this version already exists, or if the
+ * index is full. Only the latter sets `e`, which may be NULL. */
+bool request_store_keep(struct open_request *o, struct err *e);
+
+/* Records why `o` cannot start, moves it to REQUESTS_HELD (REQUESTS_ASIDE for
+ * OBSTACLE_FAILED), and makes sure that it is stored. Returns false if
+ * request_store_keep() does. */
+bool request_store_hold(struct open_request *o, enum obstacle cause,
+                        const char *detail);
+
+bool request_store_is_paused(const struct open_request *o);
+void request_store_set_paused(struct open_request *o, bool is_paused);
+
+/* Iterates over the pending downloads of this version that have a row. Begin
+ * with `after` NULL; returns NULL at the end. */
+struct open_request *request_store_next(const struct local_copies *all,
+                                        const uint8_t hash[INDEX_HASH],
+                                        const struct open_request *after);
+
+/* Returns the index row that stands for `o` until its transfer begins, or
+ * NULL. */
+struct index_row *request_store_row(const struct open_request *o);
+/* Removes that row from the index. The entry in profile.db stays. */
+void request_store_hide(struct open_request *o);
+
+/* Cancels `o` for good: tells its follower, deletes its row and its entry in
+ * profile.db, and frees it. */
+void request_store_drop(struct open_request *o);
+/* Frees `o`, and tells an owner that still waits. It touches neither the index
+ * nor profile.db. */
+void request_store_free(struct open_request *o);
+void request_store_free_attempt(struct request_attempt *a);
+
+/* Records the result of a download that no command waits for: tells its
+ * follower, or else counts it for the next summary notice. `code` is 0 on
+ * success. */
+void request_store_tally(struct open_request *o, int code, const char *why);
+
+/* Restores the downloads that are stored in profile.db. */
+void request_store_load(struct local_copies *all);
+/* Returns the message for a download that waits for the tracker: `why`,
+ * followed by what will happen next. The caller frees it. */
+char *request_store_awaits(const struct open_request *o, const char *why);
+/* The hook core->pending->describe. */
+int request_store_describe(const struct open_request *o, char **reason);
+
+#endif /* P2P_ENGINE_REQUEST_STORE_H */

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: MIT */
+/* The steps that bring facts, or wait for them. They change no copy. */
+#include "config.h"
+
+#include "engine/core/state/copylock.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/path_check/path_look.h"
+#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/step.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "net/loop.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum step_result step_learn_wait(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    if (s->plan->event == EVENT_COPY_UNLOCKED) { /* this tells the command */
+        (void)copylocks_may_write(transfer_pool_locks(o->all->core),
+                                  s->row->copy,
+                                  COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
+    }
+    if (s->plan->voids_verdict) {
+        o->attempt->look = (struct path_finding){0};
+    }
+    return STEP_RETURNED;
+}
+
+enum step_result step_learn_open(const struct running_step *s)
+{
+    struct core *c = s->request->all->core;
+
+    if (transfer_must_wait(c, s->row)) {
+        return STEP_RETURNED;
+    }
+    if (transfer_of(c, s->row) == NULL &&
+        !request_queue_note_unreadable(s->request, &s->plan->copy->key)) {
+        return STEP_RETURNED;
+    }
+    return STEP_DONE;
+}
+
+static void on_looked(void *attempt, enum path_verdict verdict, const char *why)
+{
+    struct open_request *o = request_attempt_resume(attempt);
+    const struct index_row *row;
+
+    (void)why;
+    if (o == NULL) {
+        return;
+    }
+    row = index_find(o->all->core->index, &o->attempt->look.row);
+    o->attempt->look.place = verdict;
+    o->attempt->look.was_away = row != NULL && row->is_away;
+    o->attempt->on_answer(o, NULL);
+}
+
+enum step_result step_learn_path(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    o->attempt->look.row = s->row->key;
+    path_look_if(o->all->core, s->row, s->plan->looks_inside, on_looked,
+                 request_attempt_await(o, false));
+    return STEP_RETURNED;
+}
+
+enum step_result step_learn_path_again(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    o->attempt->absences++;
+    o->attempt->look = (struct path_finding){0};
+    timer_start(o->all->soon, 0);
+    return STEP_RETURNED;
+}
+
+enum step_result step_learn_destination(const struct running_step *s)
+{
+    (void)destination_is_fresh(s->request->destination,
+                               item_facts_checked_since_ms(s->request));
+    return STEP_RETURNED;
+}
+
+static void on_group(void *attempt, int code, const char *text, struct group *g)
+{
+    struct open_request *o = request_attempt_resume(attempt);
+
+    if (o != NULL && code != 0) {
+        request_attempt_fail(o, code, text);
+    } else if (o != NULL) {
+        o->attempt->on_answer(o, g);
+    }
+}
+
+enum step_result step_learn_group(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    group_need(o->all->core, o->group, on_group,
+               request_attempt_await(o, true));
+    return STEP_RETURNED;
+}
+
+static void on_manifest(void *attempt, int code, const char *text,
+                        struct manifest *m)
+{
+    struct request_attempt *a = attempt;
+
+    a->manifest = m;
+    on_group(a, code, text, NULL);
+}
+
+enum step_result step_learn_manifest(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+    struct request_attempt *a = o->attempt;
+    struct core *c = o->all->core;
+
+    if (s->row != NULL) {
+        if (transfer_must_wait(c, s->row)) {
+            return STEP_RETURNED;
+        }
+        a->manifest = transfer_read_manifest(c, s->row);
+    }
+    if (a->manifest != NULL) {
+        return STEP_DONE;
+    }
+    inquiry_add(c, &a->listing, on_manifest, request_attempt_await(o, true));
+    timer_start(o->all->soon, 0);
+    return STEP_RETURNED;
+}
+
+/* If the manifest names no base version, the item was shared anew, and goes to
+ * the script's own directory. So today's dump does not replace yesterday's. */
+static void on_lineage(void *attempt, int code, const char *text,
+                       struct manifest *m)
+{
+    struct request_attempt *a = attempt;
+    struct open_request *o = a->order;
+
+    if (o != NULL && code == 0) {
+        o->is_anew = !m->has_base;
+    }
+    if (o != NULL && code == 0 && o->is_anew) {
+        request_queue_set_destination(o, o->anew_directory, NULL);
+        o->target = TARGET_ANYWHERE;
+    }
+    on_manifest(a, code, text, m);
+}
+
+enum step_result step_learn_lineage(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    inquiry_start(o->all->core, &o->attempt->listing, on_lineage,
+                  request_attempt_await(o, true));
+    return STEP_RETURNED;
+}

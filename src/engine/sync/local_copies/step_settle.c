@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: MIT */
+/* The steps that settle which version and path a request means. They change no
+ * copy. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/selection/selection.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/request_selection.h"
+#include "engine/sync/local_copies/step.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum step_result step_settle_version(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+    struct request_attempt *a = o->attempt;
+    const struct index_row *row = s->row;
+
+    if (!s->plan->copy->has_wanted_version || !a->is_listed) {
+        if (!transfer_row_listing(o->all->core, row, &a->listing)) {
+            return request_queue_note_unreadable(o, &row->key) ? STEP_DONE
+                                                               : STEP_RETURNED;
+        }
+        (void)snprintf(a->publisher, sizeof a->publisher, "%s", row->publisher);
+        mem_set_string(&o->group, row->group);
+        request_store_bind(o, &a->listing);
+        manifest_free(a->manifest);
+        a->manifest = NULL;
+        a->is_listed = true;
+    }
+    if (a->manifest == NULL && row->transfer != NULL) {
+        a->manifest = manifest_ref(transfer_manifest(row->transfer));
+    }
+    return STEP_DONE;
+}
+
+enum step_result step_settle_path(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    if (o->target == TARGET_ANYWHERE && !s->plan->copy->is_in_destination) {
+        o->target = TARGET_NAMED;
+    }
+    request_queue_set_destination(o, s->row->directory, s->row->file_name);
+    if (o->cause == OBSTACLE_SLOW_TRACKER) {
+        (void)request_store_keep(o, NULL); /* it was stored without its path */
+    }
+    return STEP_DONE;
+}
+
+static void on_admitted(void *attempt, const struct err *e,
+                        const char *directory, const char *file_name)
+{
+    struct open_request *o = request_attempt_resume(attempt);
+
+    if (o == NULL || e == NULL) {
+        return;
+    }
+    if (e->code != 0) {
+        o->attempt->err = *e;
+        request_attempt_refuse(o);
+    } else {
+        o->attempt->directory = mem_strdup(directory);
+        o->attempt->file_name = mem_strdup(file_name);
+        o->attempt->on_answer(o, NULL);
+    }
+}
+
+static void ask_rule(struct open_request *o, const struct index_row *base)
+{
+    struct request_attempt *a = o->attempt;
+    struct file_selection *filter =
+        request_selection_filter(o, a->manifest, base);
+    const struct pending_admission question = {
+        .listing = &a->listing,
+        .manifest = a->manifest,
+        .filter = filter,
+        .directory = o->destination->directory,
+        .file_name = o->file_name,
+        .has_consent = a->copy_has_consent};
+
+    o->all->follower->admit(o->owner, &question, on_admitted,
+                            request_attempt_await(o, false));
+    selection_clear(&filter);
+}
+
+enum step_result step_settle_new_path(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+    struct request_attempt *a = o->attempt;
+
+    if (o->traits->needs_admission && o->owner == NULL) {
+        request_attempt_set_error(o, P2P_ECANCELED, _("canceled"));
+        request_attempt_refuse(o);
+        return STEP_RETURNED;
+    }
+    if (o->traits->needs_admission) {
+        ask_rule(o, s->base);
+        return STEP_RETURNED;
+    }
+    mem_set_string(&a->directory, o->destination->directory);
+    free(a->file_name);
+    a->file_name = request_path_new_name(o, a->manifest);
+    a->turn.has_path = true;
+    return STEP_DONE;
+}
+
+enum step_result step_settle_name(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    mem_set_string(&o->file_name, o->attempt->file_name);
+    timer_start(o->all->soon, 0);
+    return STEP_RETURNED;
+}
