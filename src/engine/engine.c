@@ -61,7 +61,6 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
-#include "engine/sync/transfer/transfer_remove.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "engine/front/copies/undo.h"
@@ -391,9 +390,7 @@ static void *engine_thread(void *arg)
         session_start(e->core.session);
     }
     group_load_all(&e->core);
-    transfer_pool_load(&e->core);
-    e->places = path_monitor_open(&e->core, e->check_days);
-    local_copies_load(&e->core);
+    local_copies_load(&e->core, e->check_days);
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
@@ -473,7 +470,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     profile_set_computer_name(c->profile, setup->computer_name);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
-    transfer_remove_observe(c, webcover_restored);
+    c->on_restored = webcover_restored;
     c->diary = diary_new(c, engine_show_lists);
     download_hook_open(c, setup->download_program);
     c->news = newscmd_new(c, engine_show_lists);
@@ -504,12 +501,12 @@ static void free_state(struct engine *e)
     download_hook_close(c);
     status_close(c);
     follows_close(c);
-    local_copies_close(c);
     transfer_pool_close(c); /* calls those who wait for an opening */
+    local_copies_close(c);
     manifest_refetch_free(e->restore);
     manifest_free(c->last_look);
     oldversion_free(c->oldversion);
-    path_monitor_close(e->places);
+    path_monitor_close(c->monitor);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     limits_free(c->limits);

@@ -24,7 +24,6 @@ struct engine {
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;
-    struct path_monitor *places;
     unsigned check_days;
     struct manifest_refetch *restore;
     struct netwatch *netwatch;

@@ -47,9 +47,9 @@
 #include "engine/groupfinder.h"
 #include "engine/operands.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/local_copies/request_control.h"
 #include "engine/front/command/trashcmd.h"
 #include "engine/front/copies/undo.h"
 #include "engine/typedname.h"
@@ -70,7 +70,7 @@ static void do_cancel(struct core *c, const struct command *command)
         return;
     }
     if (command_has(command, COMMAND_OPTION_PAUSE)) {
-        request_control_interrupt(c, request);
+        local_copies_interrupt(c, request);
     }
     is_known = request != command->request && tasks_cancel(c, request);
     core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
@@ -305,7 +305,7 @@ static void run_respelled(struct core *c, const struct command *command)
     if (has_trait(command, TRAIT_ENDS_FETCH) && command->name != NULL &&
         fetches_remove(c, command)) {
         core_reply(c, command->request, 0, NULL);
-    } else if (!request_control_run(c, command)) {
+    } else if (!local_copies_run_command(c, command)) {
         row_of(command)->run(c, command);
     }
 }

@@ -162,7 +162,7 @@ static void on_unpublished(struct core *c, json_t *params)
             oldversion_access_note_withdrawal(c, text_of(params, "group"),
                                               text_of(params, "hash"));
         }
-        local_copies_unpublished(c, hash, is_replaced);
+        local_copies_end_requests(c, hash, is_replaced);
         if (!(is_replaced && sharing_is_replaced(c, hash)) &&
             !mirrors_unpublished(c->mirrors, hash, is_replaced)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));
@@ -172,10 +172,10 @@ static void on_unpublished(struct core *c, json_t *params)
                                    text_of(params, "hash"),
                                    text_of(params, "by"));
             }
-            transfer_unpublished(c, hash,
-                                 is_other ? _("its author or an admin")
-                                          : text_of(params, "by"),
-                                 is_replaced && !is_other);
+            local_copies_retire(c, hash,
+                                is_other ? _("its author or an admin")
+                                         : text_of(params, "by"),
+                                is_replaced && !is_other);
         }
     }
     filelist_push(c->files, "item.unpublished", params);

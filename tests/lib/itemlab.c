@@ -17,11 +17,11 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/peers/server/server.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/share/upkeep.h"
 #include "lib/itemlab.h"
@@ -58,7 +58,7 @@ int itemlab_set_up(void **state)
     c->shares = map_new();
     c->files = filelist_new(c);
     transfer_pool_open(c);
-    transfer_update_open(c);
+    local_copies_open(c);
     c->upkeep = upkeep_new(c);
     c->announce = announce_new(c, &no_announces, NULL);
     server.loop = c->loop;
@@ -82,6 +82,7 @@ int itemlab_tear_down(void **state)
     disk_free(c->disk);
     map_free(c->shares, NULL);
     transfer_pool_close(c);
+    local_copies_close(c);
     core_forget_front(&c->fronts[0]);
     club_close();
     corelab_close(&lab);
@@ -174,7 +175,7 @@ struct transfer *itemlab_hold(struct listing l)
     r->complete = true;
     r->manifest = sample_single(l.name, l.size, CLUB_PIECE);
     r->stamps = mem_calloc(1, sizeof *r->stamps);
-    transfer_adopt(&lab.core, r, FILEJOB_SHARE, NULL, 0);
+    local_copies_add_original(&lab.core, r, NULL, 0);
     itemlab_settle();
     return transfer_find_listed(&lab.core, &l);
 }

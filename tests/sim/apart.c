@@ -151,7 +151,7 @@ const struct index_row *apart_row(const struct core *c, unsigned place)
  * A copy that is being removed has ended its swarm and its offer. */
 static bool has_role(const struct index_row *row)
 {
-    return row->order == NULL && !transfer_is_going(row->transfer) &&
+    return row->pending == NULL && !transfer_is_going(row->transfer) &&
            (row->transfer == NULL || !transfer_is_opening(row->transfer));
 }
 

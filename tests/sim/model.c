@@ -32,7 +32,7 @@ const struct index_row *model_main_row(void)
     size_t cursor = 0;
     const struct index_row *row = index_next(sim_core()->index, NULL, &cursor);
 
-    return row != NULL && row->order == NULL ? row : NULL;
+    return row != NULL && row->pending == NULL ? row : NULL;
 }
 
 char *model_item_name(void)

@@ -35,19 +35,19 @@ static void take_step(enum step_kind kind, bool matches)
     last.kind = STEP_WAIT;
 }
 
-struct index_key wrap_transfer_download(struct core *c, struct item_record *r,
-                                        struct open_request *o,
-                                        uint64_t request)
+void wrap_transfer_download(struct core *c, struct index_row *row,
+                            struct item_record *r, struct transfer_ask ask,
+                            uint64_t request)
 {
     take_step(STEP_DOWNLOAD, (r->role == INDEX_MAIN) == last.is_main &&
                                  r->claim == last.later_claim);
-    return real_transfer_download(c, r, o, request);
+    real_transfer_download(c, row, r, ask, request);
 }
 
 void wrap_transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                             uint64_t request)
 {
-    if (ask->order != NULL) {
+    if (ask->on_end != NULL) {
         take_step(STEP_JOIN,
                   index_key_equal(&transfer_row(t)->key, &last_copy));
     }

@@ -27,7 +27,6 @@
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "lib/people.h"
 #include "msgq/rows.h"
@@ -166,9 +165,9 @@ static void on_version(void *arg)
         return;
     }
     (void)hex_decode(replaced, hash, sizeof hash);
-    local_copies_unpublished(family.core, hash, true);
+    local_copies_end_requests(family.core, hash, true);
     if (!sharing_is_replaced(family.core, hash)) {
-        transfer_unpublished(family.core, hash, "bob", true);
+        local_copies_retire(family.core, hash, "bob", true);
     }
     catalog_drop(family.catalog, replaced);
     list_version(family.listed + 1);

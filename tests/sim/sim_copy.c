@@ -136,10 +136,8 @@ static void start_engine(struct core *c)
     c->limits = limits_new(c, &(struct limits_settings){0});
     c->mirrors = mirrors_new(c);
     played_group_open(c);
-    transfer_pool_load(c);
+    local_copies_load(c, 0);
     places_note_start(c->index);
-    (void)path_monitor_open(c, 0);
-    local_copies_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);
     if (world->sends_all) {

@@ -20,7 +20,6 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/local_copies/request_store.h"
-#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/front/command/unpublish.h"
@@ -130,16 +129,12 @@ void path_monitor_refresh(struct core *c)
     (void)c;
 }
 
-void path_monitor_note_listing(struct core *c, const char *name)
+struct path_monitor *path_monitor_open(struct core *c, unsigned check_days,
+                                       const struct path_events *events)
 {
-    (void)c, (void)name;
-}
-
-void path_monitor_observe(struct core *c, void (*cb)(void *arg), void *arg)
-{
-    (void)c;
-    (void)cb;
-    (void)arg;
+    (void)c, (void)check_days, (void)events;
+    fail_msg("no profile is loaded");
+    return NULL;
 }
 
 bool follows_has_any(const struct core *c)
@@ -166,8 +161,8 @@ void follows_get_directory(struct core *c, const struct command *command,
 
 static struct open_request *hold_order(const char *name, enum obstacle cause)
 {
-    struct open_request *o = request_store_new(request_store_of(&lab.core),
-                                               "club", name, lab.directory);
+    struct open_request *o =
+        request_store_new(lab.core.local_copies, "club", name, lab.directory);
 
     assert_true(request_store_hold(o, cause, "why"));
     return o;
@@ -184,16 +179,14 @@ static void itemcmd_list_and_clear_stopped(void **state)
     corelab_assert_reply(&lab, 2, 0);
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
-    local_copies_open(&lab.core);
     hold_order("failed", OBSTACLE_FAILED);
     hold_order("failed too", OBSTACLE_FAILED);
     request_store_set_paused(hold_order("paused", OBSTACLE_NO_HOLDER), true);
-    assert_int_equal(request_control_clear(&lab.core), 2);
+    assert_int_equal(local_copies_clear_failed(&lab.core), 2);
     hold_order("failed", OBSTACLE_FAILED);
     run(itemcmd_clear, 3, NULL);
     assert_int_equal(index_count(lab.core.index, NULL), 1);
     assert_non_null(index_named(lab.core.index, "paused", NULL));
-    local_copies_close(&lab.core);
 }
 
 /* Unpublishing ends the item's links. */

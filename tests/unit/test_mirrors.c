@@ -18,12 +18,14 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/store/itemrow.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/lookup/original.h"
+#include "engine/sync/path_check/path_mark.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"
@@ -206,8 +208,8 @@ struct copylocks *transfer_pool_locks(const struct core *c)
     return NULL;
 }
 
-void transfer_pool_forget(struct core *c, struct index_row *row,
-                          uint64_t request)
+void local_copies_forget(struct core *c, struct index_row *row,
+                         uint64_t request)
 {
     (void)request;
     index_remove(c->index, row);
@@ -229,7 +231,7 @@ struct manifest *transfer_read_manifest(struct core *c,
     return NULL;
 }
 
-void location_row_set_running(struct core *c, struct index_row *row,
+void local_copies_set_running(struct core *c, struct index_row *row,
                               bool is_running)
 {
     (void)c;
@@ -263,20 +265,13 @@ const struct catalog_file *original_newer(struct core *c,
     return NULL;
 }
 
-struct storage_stamp location_row_stamp(const struct index_row *row)
-{
-    return (struct storage_stamp){row->size, row->stamp.mtime_ns,
-                                  row->stamp.ctime_ns, row->stamp.inode,
-                                  row->stamp.device};
-}
-
-void location_row_set_served(struct index_row *row, bool is_served)
+void local_copies_set_served(struct index_row *row, bool is_served)
 {
     row->is_served = is_served;
 }
 
-bool location_row_set_away(struct core *c, struct index_row *row,
-                           enum place_state state, const char *why)
+bool path_mark_away(struct core *c, struct index_row *row,
+                    enum place_state state, const char *why)
 {
     (void)state;
     (void)why;
@@ -285,7 +280,7 @@ bool location_row_set_away(struct core *c, struct index_row *row,
     return true;
 }
 
-void location_row_set_back(struct core *c, struct index_row *row)
+void path_mark_back(struct core *c, struct index_row *row)
 {
     if (row->is_away) {
         row->is_away = false;

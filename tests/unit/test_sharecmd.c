@@ -17,8 +17,9 @@
 #include "engine/local/index/index.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/store/storage_stamp.h"
-#include "engine/sync/location/location_row.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
@@ -421,8 +422,8 @@ enum transfer_state transfer_state(const struct transfer *t)
     return TRANSFER_SHARING;
 }
 
-void transfer_pool_forget(struct core *c, struct index_row *row,
-                          uint64_t request)
+void local_copies_forget(struct core *c, struct index_row *row,
+                         uint64_t request)
 {
     (void)request;
     row->transfer = NULL;
@@ -436,7 +437,7 @@ static void forget_all(void)
     size_t cursor = 0;
 
     while ((row = index_next(lab.core.index, NULL, &cursor)) != NULL) {
-        transfer_pool_forget(&lab.core, row, 0);
+        local_copies_forget(&lab.core, row, 0);
     }
 }
 
@@ -448,25 +449,20 @@ void path_look(struct core *c, struct index_row *row, path_look_cb cb,
     cb(arg, PATH_HERE, NULL);
 }
 
-struct storage_stamp location_row_stamp(const struct index_row *row)
-{
-    return (struct storage_stamp){.size = row->size};
-}
-
-void location_row_set_served(struct index_row *row, bool is_served)
+void local_copies_set_served(struct index_row *row, bool is_served)
 {
     row->is_served = is_served;
 }
 
-bool location_row_clear(struct core *c, const struct listing *l,
-                        const char *directory, const char *name)
+bool local_copies_clear_path(struct core *c, const struct listing *l,
+                             const char *directory, const char *name)
 {
     (void)c, (void)l, (void)directory, (void)name;
     return true;
 }
 
-bool location_row_move(struct core *c, struct index_row *row,
-                       const struct location_row_files *at)
+bool local_copies_move(struct core *c, struct index_row *row,
+                       const struct copy_location *at)
 {
     (void)c;
     assert_string_equal(row->directory, at->directory);
@@ -482,14 +478,12 @@ void transfer_set_served(struct transfer *t, bool is_served)
     assert_true(is_served);
 }
 
-void transfer_adopt(struct core *c, struct item_record *r,
-                    enum filejob_origin origin, const char *leaves_path,
-                    uint64_t request)
+void local_copies_add_original(struct core *c, struct item_record *r,
+                               const char *leaves_path, uint64_t request)
 {
     static struct item_record *last; /* the caller still reads its hash */
 
     (void)c;
-    assert_int_equal(origin, FILEJOB_SHARE);
     assert_non_null(leaves_path);
     assert_true(r->complete);
     assert_true(listing_is_signed(&r->listing));

@@ -22,6 +22,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/store/storage.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/swarm.h"
@@ -775,7 +776,6 @@ static int set_up(void **state)
     assert_int_equal(profile_open(f.directory, &c->profile, NULL), 0);
     c->index = index_new();
     transfer_pool_open(c);
-    transfer_update_open(c);
     tasks_open(c);
     c->groups = map_new();
     c->state_dir = f.directory;
@@ -805,6 +805,34 @@ static int tear_down(void **state)
     return 0;
 }
 
+/* Nobody owns the rows here, so the test adds and removes them. */
+static struct transfer *start_transfer(struct item_record *r,
+                                       enum filejob_origin origin,
+                                       uint64_t request)
+{
+    struct index_row fields, *row;
+
+    r->is_original = origin == FILEJOB_SHARE;
+    if (origin != FILEJOB_DISK) {
+        item_set_key(r);
+    }
+    itemrow_of(r, &fields);
+    row = index_put(f.core.index, &fields);
+    transfer_adopt(&f.core, row, r, origin, NULL, request);
+    return row->transfer;
+}
+
+static struct transfer *find_song(void)
+{
+    struct index_row *row = index_named(f.core.index, "song", NULL);
+
+    if (row != NULL && row->transfer == NULL) {
+        index_remove(f.core.index, row);
+        return NULL;
+    }
+    return row != NULL ? row->transfer : NULL;
+}
+
 static void adopt(enum filejob_origin origin, bool complete, uint64_t request)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
@@ -819,8 +847,7 @@ static void adopt(enum filejob_origin origin, bool complete, uint64_t request)
         (void)item_save(profile_db(f.core.profile), r,
                         NULL); /* or it is there still */
     }
-    transfer_adopt(&f.core, r, origin, NULL, request);
-    f.t = transfer_find(&f.core, "club", "song");
+    f.t = start_transfer(r, origin, request);
 }
 
 static void start_loading(uint64_t request)
@@ -1152,9 +1179,7 @@ static struct transfer *adopt_files(const char *name, bool complete,
     r->complete = complete;
     r->mode = ITEM_FOLLOW;
     (void)snprintf(r->listing.name, sizeof r->listing.name, "%s", name);
-    transfer_adopt(&f.core, r, complete ? FILEJOB_SHARE : FILEJOB_DOWNLOAD,
-                   NULL, 0);
-    f.t = transfer_find(&f.core, "club", name);
+    f.t = start_transfer(r, complete ? FILEJOB_SHARE : FILEJOB_DOWNLOAD, 0);
     return f.t;
 }
 
@@ -1229,7 +1254,7 @@ static void transfer_pass_waiters_keeps_their_repair(void **state)
 
 static void assert_gone(void)
 {
-    assert_null(transfer_find(&f.core, "club", "song"));
+    assert_null(find_song());
     assert_false(f.is_served);
     assert_false(f.is_announced);
 }
@@ -1530,7 +1555,7 @@ static void transfer_in_any_order(void **state)
             } else {
                 answer_something(luck(codes[draw(2)]));
             }
-            f.t = transfer_find(&f.core, "club", "song");
+            f.t = find_song();
             if (f.t != NULL) {
                 assert_state(transfer_state(f.t));
             }
@@ -1542,8 +1567,8 @@ static void transfer_in_any_order(void **state)
         for (unsigned i = 0; i < 1000; i++) {
             answer_something(0);
         }
-        if (transfer_find(&f.core, "club", "song") != NULL) {
-            f.t = transfer_find(&f.core, "club", "song");
+        if (find_song() != NULL) {
+            f.t = find_song();
             transfer_remove(f.t, ++f.asked);
             for (unsigned i = 0; i < 1000; i++) {
                 answer_something(0);

@@ -29,7 +29,7 @@ static bool has_row(struct profiledb *db, const uint8_t copy[INDEX_HASH])
            P2P_ENOENT;
 }
 
-/* A second row of the same place is left to location_row_join(). */
+/* A second row of the same place is left to step_duplicate_join(). */
 static int move_row(struct profiledb *db, struct index_key old,
                     const struct index_row *row)
 {

@@ -34,6 +34,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/journal.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirrorlist.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -578,11 +579,7 @@ static void start_item(struct core *c, const struct carried_item *one)
 
     if (one->row != NULL && index_get(c->index, one->key.hash) == NULL &&
         indexrow_decode(one->key.copy, one->row, one->row_size, &row)) {
-        struct index_row *added = index_put(c->index, &row);
-
-        if (added->needs_details) {
-            (void)transfer_of(c, added);
-        }
+        local_copies_add_stored(c, &row);
     }
 }
 

@@ -28,7 +28,7 @@ enum { WALK_FDS = 16, SEARCHED_FDS = 256 };
 
 static bool is_known(const struct index_row *row)
 {
-    return row->order == NULL;
+    return row->pending == NULL;
 }
 
 static bool is_main(const struct index_row *row)

@@ -41,7 +41,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct lan;
-struct open_request;
+struct local_copies;
 struct map;
 struct membership;
 struct err;
@@ -73,23 +73,6 @@ struct core_front {
     uint64_t seen_pieces, seen_peers;  /* fingerprints of what it got last */
     struct rowfeed *files, *transfers; /* NULL: it is no screen */
     struct rows shares;                /* being hashed, at the last tick */
-};
-
-/* What the floors below pending/local_copies.h need of it. */
-struct core_pending {
-    /* Returns its enum obstacle; `reason`, unless NULL, gets the sentence. */
-    int (*describe)(const struct open_request *o, char **reason);
-    /* What it has waited for at `row` is true, or has failed. True: it goes on,
-     * and its command is not answered yet. */
-    bool (*take_end)(struct open_request *o, const struct index_row *row,
-                     int code, const char *why);
-    /* The lines of its --only, or NULL. */
-    const char *(*get_only)(const struct open_request *o);
-    /* A copy is about to get this row. */
-    void (*note_copy)(struct core *c, const struct index_row *row);
-    /* newer_note() */
-    void (*note_file)(struct core *c, const char *group,
-                      const struct catalog_file *f, struct row_file *row);
 };
 
 struct core {
@@ -142,7 +125,7 @@ struct core {
     struct map *ended_reverts; /* for the status list: struct listing */
     struct map *shares;        /* request number -> struct sharecmd */
     struct tasks *tasks;
-    struct core_pending *pending;
+    struct local_copies *local_copies;
     TAILQ_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
     struct timer *tick;
@@ -187,6 +170,14 @@ struct core {
     /* webcover_published(); may be NULL. */
     void (*on_published)(struct core *c, const struct listing *l,
                          const struct manifest *m, uint64_t request);
+    /* webcover_restored(); may be NULL. */
+    void (*on_restored)(struct core *c, const struct index_row *row);
+    /* An entry of a group's file list has changed. May be NULL. */
+    void (*on_listed)(struct core *c, const char *group,
+                      const struct catalog_file *f);
+    /* local_copies_fill_update(); may be NULL. */
+    void (*fill_update)(struct core *c, const struct catalog_file *f,
+                        struct row_file *out);
     /* backlog_fill_row(); may be NULL. */
     void (*fill_backlog)(struct core *c, const struct catalog_file *f,
                          struct row_file *out);

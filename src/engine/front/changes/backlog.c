@@ -19,6 +19,7 @@
 #include "engine/local/scan/omission.h"
 #include "engine/local/scan/tree.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
@@ -233,8 +234,7 @@ static void warn_behind(const struct flush *f, const struct index_row *row,
 
     indexrow_listing(row, &own);
     if (newer != NULL) {
-        f->task.core->pending->note_file(f->task.core, row->group, newer,
-                                         &shown);
+        local_copies_fill_update(f->task.core, newer, &shown);
     }
     if (shown.reason == NULL) {
         shown.reason = original_describe_behind(

@@ -17,13 +17,13 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/lookup/inquiry.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing.h"
@@ -375,7 +375,7 @@ static void add_original(struct count *n, const struct index_row *row)
         n->originals = mem_resize(n->originals, 2 * n->size + 1, sizeof *o);
     }
     o = &n->originals[n->size++];
-    *o = (struct original){.stamp = location_row_stamp(row),
+    *o = (struct original){.stamp = itemrow_stamp(row),
                            .survey.cancel = &n->is_canceled};
     o->row = row->key;
     if (!row->is_directory) {

@@ -15,7 +15,6 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/local_copies/local_copies.h"
-#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -170,7 +169,7 @@ find_repeated(struct core *c, const struct command *command, const char *name)
         return NULL;
     }
     one.name = mem_strdup(name);
-    row = request_control_named(c, &one);
+    row = local_copies_find_pending(c, &one);
     free(one.name);
     return follows_tree_of(c, row) != NULL ? row : NULL;
 }
@@ -204,7 +203,7 @@ static unsigned enqueue_all(struct core *c, struct command *command,
         const struct index_row *repeated = find_repeated(c, command, w.words);
 
         if (repeated != NULL) {
-            request_control_resume(repeated);
+            local_copies_resume(repeated);
         } else if ((f == NULL || local_copies_enqueue(c, &w, f, &e) == NULL) &&
                    refused++ == 0) {
             *first = e;

@@ -8,7 +8,7 @@
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/local_copies/request_control.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
@@ -243,7 +243,7 @@ bool fetches_remove(struct core *c, const struct command *command)
     } else if (rv == P2P_ENOENT && t != NULL && command->at == NULL) {
         l = t->item;
         tasks_end(c, gone);
-        return request_control_named(c, command) == NULL;
+        return local_copies_find_pending(c, command) == NULL;
     }
     return false;
 }

@@ -25,7 +25,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/local_copies/request_control.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/mirror/published_folders.h"
@@ -40,7 +40,6 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
@@ -343,7 +342,7 @@ static void add_filter(struct rows *rows, const struct transfer *t)
 
 void itemcmd_info(struct core *c, const struct command *command)
 {
-    struct index_row *ordered = request_control_named(c, command);
+    struct index_row *ordered = local_copies_find_pending(c, command);
     struct transfer *t = ordered == NULL ? itemcmd_find(c, command) : NULL;
     struct row_transfer row = {0};
     struct rows holder, rows;
@@ -629,7 +628,7 @@ void itemcmd_verify(struct core *c, const struct command *command)
 /* An order or an unfinished download looks the same after a pause. */
 void itemcmd_note_stop(struct core *c, const struct command *command)
 {
-    struct index_row *row = request_control_named(c, command);
+    struct index_row *row = local_copies_find_pending(c, command);
     struct listing l;
 
     if (row == NULL &&
@@ -664,7 +663,7 @@ void itemcmd_forget(struct core *c, const struct command *command)
         itemcmd_refuse(c, command, &e);
     } else {
         webcover_removing(c, row, false, command->request);
-        transfer_pool_forget(c, row, command->request);
+        local_copies_forget(c, row, command->request);
     }
 }
 
@@ -762,7 +761,7 @@ static void forget_finished(void *task)
     struct core *c = r->core;
     struct index_row *row;
     size_t cursor = 0;
-    unsigned count = request_control_clear(c), kept = 0;
+    unsigned count = local_copies_clear_failed(c), kept = 0;
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
         if (!is_finished(c, row)) {
@@ -772,7 +771,7 @@ static void forget_finished(void *task)
             map_get_text(k->outside, row->directory) == NULL) {
             kept++;
         } else {
-            transfer_pool_forget(c, row, 0);
+            local_copies_forget(c, row, 0);
             count++;
         }
     }

@@ -14,7 +14,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
-#include "engine/sync/local_copies/request_control.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -121,7 +121,7 @@ static void look_up(struct limitcmd *k)
 {
     struct budget_rule *r = &k->rule;
     struct core *c = k->task.core;
-    const struct index_row *ordered = request_control_named(
+    const struct index_row *ordered = local_copies_find_pending(
         c, &(struct command){.group = r->group, .name = r->name});
     struct err e = {0};
     struct transfer *t;

@@ -200,7 +200,7 @@ static bool has_path(struct core *c, const struct index_row *row,
                      const char *path)
 {
     struct manifest *m =
-        row->order == NULL ? transfer_read_manifest(c, row) : NULL;
+        row->pending == NULL ? transfer_read_manifest(c, row) : NULL;
     const bool has = m != NULL && text_equal(m->served_path, path);
 
     manifest_free(m);
@@ -277,7 +277,7 @@ static void read_manifest(struct served_lookup *l,
 {
     struct core *c = l->task->core;
     const struct index_row *row = index_get_hex(c->index, listing->hash);
-    struct manifest *m = row != NULL && row->order == NULL
+    struct manifest *m = row != NULL && row->pending == NULL
                              ? transfer_read_manifest(c, row)
                              : NULL;
 

@@ -14,10 +14,10 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/roster.h"
 #include "util/err.h"
@@ -73,7 +73,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
     if (row != NULL && row->is_original && is_mine &&
         !mirrors_unpublished(c->mirrors, hash, false)) {
         provenance_note_original(profile_db(c->profile), row);
-        transfer_pool_forget(c, row, 0);
+        local_copies_forget(c, row, 0);
     }
     return true;
 }

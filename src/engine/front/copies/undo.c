@@ -18,10 +18,8 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/trash/trash.h"
 #include "engine/local/update/versions.h"
-#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_remove.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/clock.h"
@@ -258,22 +256,12 @@ static void list_again(struct returning *r)
 {
     struct core *c = r->task.core;
     struct item_record *back = r->back;
-    struct index_row *base = index_copy_at(c->index, &back->listing,
-                                           back->directory, back->file_name);
-    const struct index_key key = item_key(back);
     const uint64_t request = r->task.command->request;
     char *text = mem_printf(_("%s is back"), back->name), *both = NULL;
 
-    if (base != NULL && base->serial < back->listing.serial) {
-        transfer_pool_forget(c, base, 0);
-    }
     r->back = NULL;
     copylock_release(&r->lock); /* the opening may write at once */
-    transfer_adopt(c, back, FILEJOB_DISK, NULL, 0);
-    transfer_secondary_assign(
-        c, (struct role_change){r->aside->name, index_find(c->index, &key),
-                                false, request});
-    transfer_remove_tell_restored(c, index_find(c->index, &key));
+    local_copies_add_restored(c, back, request);
     if (task_text(c, request) != NULL) {
         both = mem_printf("%s; %s", text, task_text(c, request));
     }

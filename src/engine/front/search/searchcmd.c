@@ -291,7 +291,8 @@ static struct index_row *find_copy(struct core *c, const struct catalog_file *f)
     if (row == NULL) {
         row = index_main(c->index, &l, INDEX_ANY_KIND);
     }
-    return row != NULL && row->order == NULL && row->is_directory ? row : NULL;
+    return row != NULL && row->pending == NULL && row->is_directory ? row
+                                                                    : NULL;
 }
 
 static void describe_copy(struct core *c, const struct index_row *row,

@@ -131,7 +131,7 @@ static bool is_ordered(const struct status *s, const struct row_status *entry)
     do {
         row = index_named(s->core->index, entry->name, row);
     } while (row != NULL &&
-             (row->order == NULL || !text_equal(row->group, entry->group)));
+             (row->pending == NULL || !text_equal(row->group, entry->group)));
     return row != NULL;
 }
 

@@ -400,7 +400,7 @@ static void look_at(struct census_pass *p, const struct index_row *row)
             count_original(p, row);
         }
     } else if (row->is_directory && row->role == INDEX_MAIN &&
-               row->order == NULL &&
+               row->pending == NULL &&
                continuation_is_gone(p->core, row->group, row->by)) {
         continuation_add_status(p->core, row,
                                 follow_status_covers(p->core, row), p->list);

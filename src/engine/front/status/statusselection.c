@@ -156,7 +156,7 @@ static void add_marks(struct core *c, const struct index_row *row,
 static bool is_partial_download(const struct index_row *row)
 {
     return row->is_partial && row->role == INDEX_MAIN && !row->is_original &&
-           row->order == NULL && !row->is_away && !row->is_withdrawn;
+           row->pending == NULL && !row->is_away && !row->is_withdrawn;
 }
 
 void statusselection_add(struct core *c, const struct index_row *row,

@@ -496,7 +496,7 @@ static bool is_last_copy(struct core *c, const struct index_row *row,
         return false;
     }
     while ((other = index_named_copy(c->index, row->name, other)) != NULL) {
-        if (other != row && other->order == NULL && index_is_of(other, v) &&
+        if (other != row && other->pending == NULL && index_is_of(other, v) &&
             !transfer_is_going(other->transfer)) {
             return false;
         }

@@ -152,7 +152,7 @@ static void load(void *arg)
         return;
     }
     row = index_get_hex(c->index, k->item.listing.hash);
-    if (row != NULL && row->order == NULL) {
+    if (row != NULL && row->pending == NULL) {
         if (row->transfer == NULL && transfer_read_first(c, row, load, k)) {
             return;
         }
@@ -547,7 +547,7 @@ static struct folder_total total_of(struct webroutes *all,
     if (known != NULL && left_out == NULL) {
         return *known;
     }
-    if (!f->is_directory || row == NULL || row->order != NULL) {
+    if (!f->is_directory || row == NULL || row->pending != NULL) {
         return total;
     }
     m = transfer_read_manifest(all->core, row);

@@ -344,7 +344,7 @@ static int examine(struct websource *s)
     if (c->is_stopping || (row == NULL && s->was_held)) {
         return P2P_ECANCELED;
     }
-    if (row == NULL || row->order != NULL) {
+    if (row == NULL || row->pending != NULL) {
         rv = row != NULL ? refusal_of(copy_state(c, row)) : 0;
         return rv < 0 ? rv : order(s);
     }

@@ -312,8 +312,8 @@ void groupfiles_tell(struct groupfiles *s)
         if (!s->may_have_older && f->publisher != NULL) {
             s->may_have_older = catalog_file_is_older(f);
         }
-        if (s->core->pending != NULL) {
-            s->core->pending->note_file(s->core, s->group, f, NULL);
+        if (s->core->on_listed != NULL) {
+            s->core->on_listed(s->core, s->group, f);
         }
         core_touch_file(s->core, s->group, f->hash);
         /* Also its namesakes, whose labels depend on it. */

@@ -422,7 +422,7 @@ struct index_row *index_wanted(const struct index *x,
     struct index_row *row = NULL, *ordered = NULL;
 
     while ((row = index_with_hash(x, hash, row)) != NULL &&
-           (row->order != NULL || row->role != INDEX_MAIN)) {
+           (row->pending != NULL || row->role != INDEX_MAIN)) {
         ordered = row->role == INDEX_MAIN ? row : ordered;
     }
     return row != NULL ? row : ordered;
@@ -473,7 +473,7 @@ struct index_row *index_active(const struct index *x,
 
     do {
         row = index_with_hash(x, hash, row);
-    } while (row != NULL && (row->order != NULL || row->is_standby));
+    } while (row != NULL && (row->pending != NULL || row->is_standby));
     return row;
 }
 
@@ -495,7 +495,7 @@ struct index_row *index_wanted_hex(const struct index *x, const char *hash)
 
 static struct index_row *with_record(struct index_row *row)
 {
-    return row != NULL && row->order == NULL ? row : NULL;
+    return row != NULL && row->pending == NULL ? row : NULL;
 }
 
 struct index_row *index_find(const struct index *x, const struct index_key *key)
@@ -548,7 +548,7 @@ struct index_row *index_version(struct index *x, const char *group_id,
 {
     struct index_row *row = index_named(x, name, after);
 
-    while (row != NULL && (row->order != NULL || strcmp(row->by, by) != 0 ||
+    while (row != NULL && (row->pending != NULL || strcmp(row->by, by) != 0 ||
                            strcmp(row->group_id, group_id) != 0)) {
         row = index_named(x, name, row);
     }
@@ -567,7 +567,7 @@ struct index_row *index_copy_at(struct index *x, const struct listing *l,
     struct index_row *row = NULL, *newest = NULL;
 
     while ((row = index_named_copy(x, l->name, row)) != NULL) {
-        if (row->order == NULL && index_is_of(row, l) &&
+        if (row->pending == NULL && index_is_of(row, l) &&
             index_is_at(row, directory, file_name) &&
             (newest == NULL || row->serial > newest->serial)) {
             newest = row;
@@ -605,7 +605,7 @@ struct index_row *index_at_copy(struct index *x, const char *directory,
     struct index_node *n =
         candidate(x, BY_PLACE, code_of_place(x, directory, file_name), after);
 
-    while (n != NULL && (n->row.order != NULL ||
+    while (n != NULL && (n->row.pending != NULL ||
                          !index_is_at(&n->row, directory, file_name))) {
         n = n->next[BY_PLACE];
     }
@@ -785,7 +785,7 @@ static struct index_node *add(struct index *x, const struct index_row *row,
     n->row.transfer = NULL;
     n->row.is_offered = n->row.is_quiet = n->row.is_polled = false;
     n->row.is_standby =
-        row->role != INDEX_MAIN || (x->further > 0 && row->order == NULL &&
+        row->role != INDEX_MAIN || (x->further > 0 && row->pending == NULL &&
                                     index_active(x, row->hash) != NULL);
     x->further += row->role != INDEX_MAIN;
     n->code = code;
@@ -837,6 +837,12 @@ struct index_row *index_put(struct index *x, const struct index_row *row)
     pthread_mutex_unlock(&x->lock);
     tell(x, &n->row, false);
     return &n->row;
+}
+
+void index_update(struct index *x, const struct index_row *row)
+{
+    assert(find(x, &row->key, code_of_hash(x, row->hash)) != NULL);
+    (void)index_put(x, row);
 }
 
 void index_set_key(struct index *x, struct index_row *row,

@@ -30,6 +30,7 @@ void index_free(struct index *x); /* NULL is allowed; observers are not told */
  * it is removed, and its strings until they change. Of the strings, only
  * `givers` and `left_out_summary` may be NULL. */
 struct index_row *index_put(struct index *x, const struct index_row *row);
+void index_update(struct index *x, const struct index_row *row); /* it exists */
 void index_remove(struct index *x, struct index_row *row);
 void index_set_key(struct index *x, struct index_row *row,
                    const struct index_key *key);

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 struct listing;
-struct open_request;
+struct request_wait;
 struct transfer;
 
 enum { INDEX_HASH = 32 /* bytes */ };
@@ -90,7 +90,8 @@ struct index_row {
      * (hidden_consent.h). */
     bool lacks_consent : 1;
 
-    struct open_request *order; /* set until the download has begun */
+    /* Set if the row stands for a download that has not begun (obstacle.h). */
+    struct request_wait *pending;
 
     /* The rest is not stored. An update by index_put() leaves it alone, except
      * that a new name or path clears `is_quiet` and `is_polled`. */

@@ -68,3 +68,12 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
     };
     add_content(r, out);
 }
+
+struct storage_stamp itemrow_stamp(const struct index_row *row)
+{
+    return (struct storage_stamp){.size = row->size,
+                                  .mtime_ns = row->stamp.mtime_ns,
+                                  .ctime_ns = row->stamp.ctime_ns,
+                                  .inode = row->stamp.inode,
+                                  .device = row->stamp.device};
+}

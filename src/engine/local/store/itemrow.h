@@ -3,6 +3,8 @@
 #ifndef P2P_ENGINE_ITEMROW_H
 #define P2P_ENGINE_ITEMROW_H
 
+#include "engine/local/store/storage_stamp.h"
+
 struct index_row;
 struct item_record;
 
@@ -10,5 +12,9 @@ struct item_record;
  * and the receipt, so `needs_details` is set, except for an intact original
  * that is a single file. */
 void itemrow_of(const struct item_record *r, struct index_row *out);
+
+/* The stamp of a complete single file when it was hashed. For any other row the
+ * inode is 0. */
+struct storage_stamp itemrow_stamp(const struct index_row *row);
 
 #endif /* P2P_ENGINE_ITEMROW_H */

@@ -148,7 +148,7 @@ static bool needs_entry(const struct index_row *row)
     if (row->state >= INDEX_COMPLETE) {
         return row->is_directory || row->size > MANIFEST_BLOCK;
     }
-    return row->is_directory && row->order == NULL &&
+    return row->is_directory && row->pending == NULL &&
            !row->was_unfinished_sibling;
 }
 

@@ -20,9 +20,9 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_subtree.h"
-#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "util/buf.h"
@@ -151,8 +151,8 @@ static void resume(const struct follow_rule *r, const char *name)
     } while (row != NULL &&
              !(row->is_paused && row->state == INDEX_INCOMPLETE &&
                follow_accepted_awaits(r, row)));
-    if (row != NULL && row->order != NULL) {
-        request_control_resume(row);
+    if (row != NULL && row->pending != NULL) {
+        local_copies_resume(row);
     } else if (row != NULL && !row->is_away && transfer_of(c, row) != NULL) {
         transfer_resume(row->transfer, 0);
     }
@@ -311,7 +311,7 @@ void follow_accepted_note_pause(struct follow_rule *r,
 {
     const struct accepted_file *f = find_row(r, row);
     /* A download that has begun stores its own pause. */
-    const bool is_paused = row->order != NULL && row->is_paused;
+    const bool is_paused = row->pending != NULL && row->is_paused;
 
     if (f != NULL && !f->is_removed && f->is_paused != is_paused) {
         store_file(r, row->by, row->name, is_paused);

@@ -25,6 +25,7 @@
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/local_copies/hidden_consent.h"
 #include "engine/sync/lookup/word_check.h"
@@ -124,7 +125,7 @@ static void note_aside(struct core *c, const struct follow_place *p)
                          : NULL;
 
         if (path != NULL && mounts_is_below(path, p->cleared)) {
-            transfer_pool_forget(c, row, 0);
+            local_copies_forget(c, row, 0);
         }
         free(path);
     }
@@ -317,7 +318,7 @@ static void admit(void *item, const struct pending_admission *w,
     }
     if (held != NULL && is_other_path(i->rule, held, m)) {
         /* The old file stays. The retry downloads `m` as a new item. */
-        transfer_pool_forget(c, held, 0);
+        local_copies_forget(c, held, 0);
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;
     }
@@ -378,5 +379,5 @@ static bool is_outside_rules(void *follows, const struct index_row *row,
     return is_covered;
 }
 
-const struct pending_follower follow_admit_follower = {
-    admit, follow_once_on_reselect, has_rule, is_outside_rules};
+const struct pending_follower follow_admit_follower = {admit, has_rule,
+                                                       is_outside_rules};

@@ -21,10 +21,10 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -119,7 +119,7 @@ static void on_converted(void *task)
 
     if (h->record != NULL) {
         itemrow_of(h->record, &row);
-        transfer_update_add_outdated(h->core, &row);
+        local_copies_add_outdated(h->core, &row);
     }
     unlock(h);
     release_successor(h);
@@ -145,7 +145,7 @@ static bool forget_download(struct handover *h, const struct listing *l)
         }
     }
     if (row != NULL && !transfer_is_going(row->transfer)) {
-        transfer_pool_forget(h->core, row, 0);
+        local_copies_forget(h->core, row, 0);
     }
     return row != NULL;
 }
@@ -160,10 +160,10 @@ static bool forget_secondary(struct handover *h)
     do {
         row = index_named_copy(h->core->index, h->successor.name, row);
     } while (row != NULL &&
-             (row->order != NULL || row->role != INDEX_FURTHER ||
+             (row->pending != NULL || row->role != INDEX_FURTHER ||
               memcmp(row->copy, h->new_lock.copy, INDEX_HASH) != 0));
     if (row != NULL && !transfer_is_going(row->transfer)) {
-        transfer_pool_forget(h->core, row, 0);
+        local_copies_forget(h->core, row, 0);
     }
     return row != NULL;
 }

@@ -31,7 +31,6 @@
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
@@ -194,7 +193,7 @@ static struct index_row *find_main(const struct follow_item *i,
     struct index_row *same = index_wanted(c->index, i->hash);
     const bool is_behind = r->updates_original && original_behind(c, l) != NULL;
 
-    facts->is_ordered = same != NULL && same->order != NULL;
+    facts->is_ordered = same != NULL && same->pending != NULL;
     facts->is_newest = same != NULL && !facts->is_ordered &&
                        (!is_behind || is_downloading(same));
     facts->is_own = text_equal(i->by, profile_user_id(c->profile));
@@ -214,7 +213,7 @@ static struct index_row *find_confined(struct follow_item *i,
     const struct index_row *same = follow_once_row(i);
     struct index_row *held = follow_once_copy(r, l);
 
-    facts->is_ordered = same != NULL && same->order != NULL;
+    facts->is_ordered = same != NULL && same->pending != NULL;
     facts->is_newest = held != NULL && held == same;
     facts->is_own = text_equal(i->by, profile_user_id(c->profile));
     if (r->updates_original && held != NULL) {
@@ -226,7 +225,7 @@ static struct index_row *find_confined(struct follow_item *i,
     if (held != NULL && held->role == INDEX_MAIN && !held->is_original &&
         !facts->is_newest && index_get(c->index, i->hash) != NULL &&
         !transfer_is_going(held->transfer)) {
-        transfer_secondary_demote(c, held);
+        local_copies_demote(c, held);
     }
     i->is_secondary = follow_once_is_secondary(i, l, held);
     return held;

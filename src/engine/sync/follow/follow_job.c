@@ -16,9 +16,9 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/mem.h"
 
@@ -88,6 +88,6 @@ bool follow_job_release(const struct follow_rule *r, const struct listing *l)
     if (is_in_use(r->all, row)) {
         return false;
     }
-    transfer_secondary_demote(r->all->core, row);
+    local_copies_demote(r->all->core, row);
     return true;
 }

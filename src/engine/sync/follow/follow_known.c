@@ -61,7 +61,7 @@ static bool is_listed(const struct catalog *k, const struct index_row *row)
 bool follow_known_is_withdrawn(const struct catalog *k,
                                const struct index_row *row)
 {
-    return !row->is_original && !row->is_directory && row->order == NULL &&
+    return !row->is_original && !row->is_directory && row->pending == NULL &&
            !is_listed(k, row);
 }
 

@@ -11,9 +11,9 @@
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/path_check/path_root.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -35,7 +35,7 @@ struct follow_losses {
 /* A withdrawn item cannot be downloaded again, and a pause comes first. */
 static bool may_download(const struct index_row *row)
 {
-    return !row->is_original && row->order == NULL &&
+    return !row->is_original && row->pending == NULL &&
            row->wish != INDEX_NOT_WANTED &&
            (!row->is_paused || row->is_retired);
 }
@@ -133,7 +133,7 @@ static void forget(struct follow_item *i, struct index_row *row)
     i->lost = row->key;
     i->lost_serial = row->serial;
     follow_rule_decline(c, row->group_id, row->by, row->name, false);
-    transfer_pool_forget(c, row, 0);
+    local_copies_forget(c, row, 0);
 }
 
 void follow_lost_forget(struct follow_rule *r,

@@ -21,11 +21,11 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "util/buf.h"
@@ -148,7 +148,7 @@ static void take_over(struct follows *all, struct index_row *row,
     }
     store_move(all->core, s);
     follow_rule_decline(all->core, row->group_id, row->by, row->name, false);
-    transfer_secondary_demote(all->core, row);
+    local_copies_demote(all->core, row);
 }
 
 /* ---- For `follow --into` ------------------------------------------------ */
@@ -174,7 +174,7 @@ static bool may_move(struct index *x, const struct index_row *row)
     struct listing l;
 
     indexrow_listing(row, &l);
-    return row->order == NULL && row->wish != INDEX_NOT_WANTED &&
+    return row->pending == NULL && row->wish != INDEX_NOT_WANTED &&
            index_main(x, &l, INDEX_ORIGINAL) == NULL;
 }
 
@@ -277,7 +277,7 @@ static bool is_former_main(struct core *c, const struct index_row *row,
 
     there.directory = s->found;
     indexrow_copy_key(&there, there.copy);
-    return transfer_secondary_was_main(c, &there);
+    return item_base_was_main(profile_db(c->profile), there.copy);
 }
 
 static void count_search(struct follows *all, const struct index_row *row)
@@ -374,7 +374,7 @@ static void find_move(struct follow_item *i)
 
     while (i->moved_directory == NULL && index_count_further(x) > 0 &&
            (row = index_named_copy(x, i->name, row)) != NULL) {
-        if (row->role == INDEX_FURTHER && row->order == NULL &&
+        if (row->role == INDEX_FURTHER && row->pending == NULL &&
             strcmp(row->by, i->by) == 0 &&
             follow_rule_covers(i->rule, row->group_id, row->by, row->name)) {
             load_move(i, row);
@@ -394,7 +394,7 @@ static void end_move(struct follow_item *i, const struct index_row *copy)
     if (old != NULL && old->role == INDEX_FURTHER &&
         !transfer_is_going(old->transfer) &&
         strcmp(copy->directory, i->moved_directory) == 0) {
-        transfer_pool_forget(c, old, 0);
+        local_copies_forget(c, old, 0);
     }
     profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, key.bytes,
                      key.size);

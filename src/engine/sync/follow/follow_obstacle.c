@@ -25,7 +25,7 @@ const struct index_row *follow_obstacle_copy(const struct follow_item *i)
     do {
         row = index_named(i->rule->all->core->index, i->name, row);
     } while (row != NULL &&
-             (row->order != NULL || strcmp(row->by, i->by) != 0 ||
+             (row->pending != NULL || strcmp(row->by, i->by) != 0 ||
               strcmp(row->group, i->rule->group) != 0));
     return row;
 }
@@ -105,7 +105,7 @@ static enum obstacle obstacle_of_download(const struct follow_item *i,
     if (row == NULL) {
         return OBSTACLE_IN_PROGRESS; /* between two attempts */
     }
-    if (row->order == NULL && row->state != INDEX_INCOMPLETE) {
+    if (row->pending == NULL && row->state != INDEX_INCOMPLETE) {
         return OBSTACLE_NONE; /* a complete copy is being checked */
     }
     row = follow_obstacle_source(c, row);

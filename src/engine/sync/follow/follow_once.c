@@ -19,6 +19,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/lookup/word_check.h"
@@ -108,7 +109,7 @@ static bool is_in_directory(const struct follow_rule *r,
 
     if (!mounts_is_below(path, r->directory)) {
         is = false;
-    } else if (row->order != NULL || *rest == '\0') {
+    } else if (row->pending != NULL || *rest == '\0') {
         is = true;
     } else if (may_be_served(row)) {
         is = is_in_tree(r, row, rest + (*rest == '/'));
@@ -130,7 +131,7 @@ struct index_row *follow_once_copy(const struct follow_rule *r,
            NULL) {
         const bool is_same = memcmp(row->hash, hash, sizeof hash) == 0;
 
-        if (row->order != NULL || !(is_same || index_is_of(row, l)) ||
+        if (row->pending != NULL || !(is_same || index_is_of(row, l)) ||
             !is_in_directory(r, row)) {
             continue;
         }
@@ -151,7 +152,7 @@ struct index_row *follow_once_row(const struct follow_item *i)
 
     while ((row = index_with_hash(x, i->hash, row)) != NULL) {
         if (is_in_directory(i->rule, row)) {
-            if (row->order == NULL) {
+            if (row->pending == NULL) {
                 return row;
             }
             ordered = row;
@@ -263,13 +264,14 @@ bool follow_once_refill(struct follow_item *i, struct index_row *held)
         return false;
     }
     i->refills++;
+    selection_clear(&i->promise);
     if (held->role == INDEX_MAIN) {
         /* A stored rule must not take the gap for a new item of its own. */
         follow_rule_decline(c, held->group_id, held->by, held->name,
                             has_rule_elsewhere(i));
         i->was_main = true;
     }
-    transfer_pool_forget(c, held, 0);
+    local_copies_forget(c, held, 0);
     return true;
 }
 
@@ -522,42 +524,25 @@ static bool drops_lost_words(const struct follow_rule *r,
     return drops;
 }
 
-static bool waits_for(const struct follow_rule *r, const struct index_row *row)
-{
-    if (!r->is_once ||
-        !follow_rule_covers(r, row->group_id, row->by, row->name)) {
-        return false;
-    }
-    return r->is_confined ? is_in_directory(r, row) : row->role == INDEX_MAIN;
-}
-
 /* The last change may have been the item's own, which added files. So a promise
  * that still holds gives way to the present selection. */
-static void renew_promise(struct follow_item *i, const struct transfer *t)
+void follow_once_note_selection(struct follow_item *i,
+                                const struct index_row *row)
 {
-    char *broken = transfer_promise_error(t, i->promise, i->rule->words);
+    const struct transfer *t = row->transfer;
+    char *broken;
 
+    /* A copy that is being opened does not know its words yet. */
+    if (!row->is_directory || t == NULL || transfer_is_opening(t) ||
+        (i->rule->is_confined && !is_in_directory(i->rule, row))) {
+        return;
+    }
+    broken = transfer_promise_error(t, i->promise, i->rule->words);
     if (broken == NULL) {
         selection_clear(&i->promise);
         transfer_promise_note(&i->promise, t);
     }
     free(broken);
-}
-
-void follow_once_on_reselect(void *follows, const struct index_row *row)
-{
-    struct follow_rule *r;
-
-    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
-    {
-        struct follow_item *i =
-            waits_for(r, row) ? follow_rule_item(r, row->by, row->name, false)
-                              : NULL;
-
-        if (i != NULL) {
-            renew_promise(i, row->transfer);
-        }
-    }
 }
 
 /* The verdict on a complete folder of the newest version. */
@@ -641,6 +626,9 @@ enum follow_state follow_once_judge(struct follow_item *i,
 
     if (held == NULL) {
         return state;
+    }
+    if (i->promise == NULL) {
+        follow_once_note_selection(i, held);
     }
     if (held->is_original) {
         return r->is_confined && state == FOLLOW_DONE ? judge_original(i, facts)

@@ -58,9 +58,10 @@ bool follow_once_may_widen(const struct follow_rule *r,
 struct file_selection *follow_once_selection(const struct follow_item *i,
                                              const struct index_row *held);
 
-/* The hook on_reselect of struct pending_follower: each --once that waits for
- * `row` notes its promise (transfer_promise.h). */
-void follow_once_on_reselect(void *follows, const struct index_row *row);
+/* Call when `row`, a copy of the item, has changed. Notes which files the
+ * command waits for (transfer_promise.h). */
+void follow_once_note_selection(struct follow_item *i,
+                                const struct index_row *row);
 
 /* Delete what is stored about the selections of copies that were removed. */
 void follow_once_delete_unused(struct core *c);

@@ -11,10 +11,10 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -81,7 +81,7 @@ static void when_settled(struct refill *f, void (*step)(struct refill *f))
 static void forget(struct refill *f)
 {
     if (row_of(f) != NULL) {
-        transfer_pool_forget(f->core, row_of(f), 0);
+        local_copies_forget(f->core, row_of(f), 0);
     }
     look_at_next(f);
 }
@@ -130,7 +130,7 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
 {
     const struct follow_rule *r;
 
-    if (row->is_original || row->order != NULL ||
+    if (row->is_original || row->pending != NULL ||
         (row->is_paused && !(row->is_retired && row->wish == INDEX_NEWEST))) {
         return false;
     }

@@ -114,7 +114,7 @@ uint64_t follow_room_count(struct follow_rule *r)
             r->used += size;
             r->used += row->is_directory ? count_kept(r, row, refreshes) : 0;
             if (i != NULL && row->state == INDEX_INCOMPLETE &&
-                row->order == NULL) {
+                row->pending == NULL) {
                 /* The old version still takes space, but has no row. */
                 r->used += i->held_size;
             }

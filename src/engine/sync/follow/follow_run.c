@@ -14,6 +14,7 @@
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_subtree.h"
@@ -178,7 +179,7 @@ static void pass_keeping(const struct follow_rule *r,
     struct listing l;
 
     indexrow_listing(row, &l);
-    if (!row->is_original && row->order == NULL &&
+    if (!row->is_original && row->pending == NULL &&
         !follow_examine_yields(r, &l) &&
         kept_choice(db, row->copy) == KEEP_UNSET &&
         !follow_job_is_foreign(r, row)) {
@@ -211,9 +212,12 @@ void follow_run_on_row(void *follows, const struct index_row *row,
             if (r->keeps_deleted && !is_gone) {
                 pass_keeping(r, row);
             }
-            r->is_counted &= !is_gone || row->order != NULL;
+            r->is_counted &= !is_gone || row->pending != NULL;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
                 r->used += row->chosen_size;
+            }
+            if (i != NULL && r->is_once && !is_gone) {
+                follow_once_note_selection(i, row);
             }
             follow_rule_touch(i);
         }
@@ -227,19 +231,23 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
+        struct follow_item *i;
+
         if (!r->is_confined ||
             !follow_rule_covers(r, row->group_id, row->by, row->name)) {
             continue;
         }
+        i = follow_rule_item(r, row->by, row->name, true);
         if (!is_removed) {
+            follow_once_note_selection(i, row);
             follow_accepted_note_pause(r, row);
         }
         if (r->keeps_deleted && !is_removed && !row->is_away &&
             mounts_is_below(row->directory, r->directory)) {
             pass_keeping(r, row);
         }
-        r->is_counted &= !(is_removed || row->is_away) || row->order != NULL;
-        follow_rule_touch(follow_rule_item(r, row->by, row->name, true));
+        r->is_counted &= !(is_removed || row->is_away) || row->pending != NULL;
+        follow_rule_touch(i);
     }
 }
 
@@ -265,8 +273,9 @@ static void resume_failed(struct follow_item *i)
         i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
 
     if (i->resume_ms > follow_rule_now_ms(r) || row == NULL ||
-        row->order != NULL || row->is_away || row->state != INDEX_INCOMPLETE ||
-        row->is_paused || copy_state(c, row) != TRANSFER_FAILED ||
+        row->pending != NULL || row->is_away ||
+        row->state != INDEX_INCOMPLETE || row->is_paused ||
+        copy_state(c, row) != TRANSFER_FAILED ||
         (is_due && transfer_must_wait(c, row))) {
         return;
     }

@@ -13,8 +13,8 @@
 #include "engine/local/store/item_base.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_obstacle.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_probe.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -100,7 +100,7 @@ static void apply_check(const struct directory_check *d, struct follow_wait *w,
 
     if (d->starts_again && !transfer_is_going(copy->transfer)) {
         follow_rule_decline(c, copy->group_id, copy->by, copy->name, false);
-        transfer_pool_forget(c, copy, 0);
+        local_copies_forget(c, copy, 0);
         return;
     }
     d->all->waits.is_outdated |= w->absence != d->absence;

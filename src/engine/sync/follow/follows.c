@@ -343,7 +343,7 @@ void follows_cancel(void *rule)
     }
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         const struct index_row *row = follow_order_row(i);
-        const bool has_begun = row != NULL && row->order == NULL;
+        const bool has_begun = row != NULL && row->pending == NULL;
 
         if (i->state == FOLLOW_COMING && has_begun && !row->is_paused) {
             task_set_sequel(r->all->core, r->request, "download");

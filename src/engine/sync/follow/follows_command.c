@@ -33,7 +33,6 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follows_internal.h"
-#include "engine/sync/local_copies/request_control.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
@@ -765,7 +764,7 @@ void follows_note_command(struct core *c, const struct command *command)
         } else {
             note_removal(c, row);
         }
-        decline(c, request_control_named(c, command), command);
+        decline(c, local_copies_find_pending(c, command), command);
     }
     while (command->kind == COMMAND_CLEAR &&
            (row = index_next(c->index, NULL, &cursor)) != NULL) {

@@ -11,7 +11,7 @@
 /* The engine's rules; NULL before follows_open() and after follows_close(). */
 static inline struct follows *follows_of(const struct core *c)
 {
-    return c->pending != NULL ? local_copies_follower_arg(c) : NULL;
+    return c->local_copies != NULL ? local_copies_follower_arg(c) : NULL;
 }
 
 /* A disk job that checks the directories of rules, and adds any problem to the

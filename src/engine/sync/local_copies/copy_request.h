@@ -85,8 +85,6 @@ struct pending_follower {
      * the manifest is known, before anything is written. */
     void (*admit)(void *owner, const struct pending_admission *download,
                   pending_admitted_cb cb, void *cb_arg);
-    /* A request may be about to change the selection of this open copy. */
-    void (*on_reselect)(void *arg, const struct index_row *row);
     /* Whether a follow rule covers the item of `row`. */
     bool (*has_rule)(void *arg, const struct index_row *row);
     /* Whether a stored rule covers that item, and `directory` lies outside the

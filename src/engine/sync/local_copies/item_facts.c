@@ -7,24 +7,34 @@
 #include <string.h>
 
 #include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrecord.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/local_copies/destination.h"
+#include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_target.h"
-#include "engine/sync/lookup/original.h"
-#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/lookup/original.h"
+#include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_verdict.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "msgq/command.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
+#include "trust/listing.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
 #include "util/text.h"
@@ -99,7 +109,7 @@ static struct request_progress describe_progress(const struct open_request *o)
 static struct rival_facts describe_rival(const struct open_request *o)
 {
     const struct index_row *row = index_wanted(o->all->core->index, o->hash);
-    const struct open_request *rival = row != NULL ? row->order : NULL;
+    const struct open_request *rival = request_queue_of(row);
 
     if (rival == NULL || rival == o || rival->list == REQUESTS_ASIDE) {
         return (struct rival_facts){0};
@@ -312,12 +322,12 @@ static void add_copies(struct gathering *g)
     const struct index_row *row = NULL;
 
     while ((row = index_named_copy(g->core->index, name, row)) != NULL) {
-        if (row->order == NULL) {
+        if (row->pending == NULL) {
             add_copy(g, row);
         }
     }
     while ((row = index_with_hash(g->core->index, o->hash, row)) != NULL) {
-        if (row->order == NULL && row != g->named &&
+        if (row->pending == NULL && row != g->named &&
             strcmp(row->name, name) != 0) {
             add_copy(g, row);
         }
@@ -365,6 +375,21 @@ static void compare_paths(const struct gathering *g,
     }
 }
 
+/* Whether `row`, a secondary copy of the item of `l`, may become main again: it
+ * was the main copy once, and the item has either no main copy, or a completed
+ * download whose path is missing. */
+static bool may_be_main_again(struct core *c, const struct index_row *row,
+                              const struct listing *l)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const struct index_row *rival = index_main(c->index, l, INDEX_ANY_KIND);
+
+    return item_base_was_main(db, row->copy) &&
+           (rival == NULL ||
+            (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
+             place_is_missing(db, rival->directory, rival->file_name, NULL)));
+}
+
 static void examine_copy(const struct gathering *g, const struct index_row *row,
                          struct copy_facts *copy)
 {
@@ -377,7 +402,7 @@ static void examine_copy(const struct gathering *g, const struct index_row *row,
     if (!copy->is_main && o->traits->chooses_role && o->attempt->is_listed &&
         !copy->is_outside_rules) {
         copy->may_be_main_again =
-            transfer_secondary_may_return(g->core, row, &o->attempt->listing);
+            may_be_main_again(g->core, row, &o->attempt->listing);
     }
 }
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* pending: downloads that were requested but have no transfer yet. A pending
- * download that cannot start is stored in profile.db, is listed as a row of the
- * index, and starts by itself when the obstacle is gone. The code also calls a
- * pending download an "order". See docs/internals/download.md. */
+/* local_copies: the owner of the copies on this computer. Only this folder adds
+ * or forgets a copy, moves it, or chooses its role. Everybody else uses this
+ * header. See docs/internals/download.md.
+ *
+ * A download that cannot start is "pending": it is stored in profile.db, is
+ * listed as a row of the index, and starts by itself when the obstacle is gone.
+ */
 #ifndef P2P_ENGINE_LOCAL_COPIES_H
 #define P2P_ENGINE_LOCAL_COPIES_H
 
@@ -11,25 +14,33 @@
 
 #include "engine/sync/local_copies/copy_request.h"
 
+struct bitfield;
 struct catalog_file;
 struct command;
 struct core;
 struct err;
+struct index_row;
+struct item_layout;
+struct item_record;
 struct listing;
 struct manifest;
 struct open_request;
+struct row_file;
+struct storage_stamp;
 
-/* local_copies_open() creates c->pending. local_copies_load() restores the
- * stored downloads; call it after the items are loaded. local_copies_close()
- * frees everything; call it after the workers have ended. */
+/* Open it after the pool of transfers. Loading reads the stored copies and
+ * requests, starts them, and opens the path monitor with `check_days`. Close it
+ * after the pool. */
 void local_copies_open(struct core *c);
-void local_copies_load(struct core *c);
+void local_copies_load(struct core *c, unsigned check_days);
 void local_copies_close(struct core *c);
 
 /* Call when the engine stops, before the transfers are shut down. Posts the
  * outstanding result notices, and abandons all attempts to start a download.
  * Those downloads stay pending. */
 void local_copies_stop(struct core *c);
+
+/* ---- Downloads ---------------------------------------------------------- */
 
 /* Starts a download at once, without queueing it. The command `request` is
  * answered when the item is downloaded, when the download is refused, or when
@@ -66,9 +77,9 @@ void local_copies_cancel(struct open_request *o);
 void local_copies_retry(struct core *c);
 
 /* A version has left the list. Its pending downloads fail, unless it was
- * replaced and they can take the next one (request_run_replaced()). */
-void local_copies_unpublished(struct core *c, const uint8_t hash[32],
-                              bool is_replaced);
+ * replaced and they can take the next one. */
+void local_copies_end_requests(struct core *c, const uint8_t hash[32],
+                               bool is_replaced);
 /* The user is no longer in `group`. Its pending downloads fail. */
 void local_copies_group_lost(struct core *c, const char *group);
 /* The logged-in user has changed. Posts a notice that counts the downloads
@@ -82,5 +93,88 @@ enum keep_choice local_copies_keep_choice(const struct command *command);
  * error, and returns true. With --keep alone, warns if a setting lets the trash
  * delete replaced files anyway. */
 bool local_copies_refuse_options(struct core *c, const struct command *command);
+
+/* ---- Commands for pending downloads ------------------------------------- */
+
+/* Returns the row of the pending download that `command` names. NULL if there
+ * is none, or if the name is ambiguous. */
+struct index_row *local_copies_find_pending(struct core *c,
+                                            const struct command *command);
+
+/* Call before canceling the command `request`, to stop its download too. A
+ * transfer that the command created or resumed is paused at the cancel. A
+ * download that is neither running nor stored is dropped. */
+void local_copies_interrupt(struct core *c, uint64_t request);
+
+/* Lets the pending download of `row` go on, if it is paused or has failed. */
+void local_copies_resume(const struct index_row *row);
+
+/* Forgets the pending downloads that have failed; returns their number. */
+unsigned local_copies_clear_failed(struct core *c);
+
+/* Handles a command that names a pending download: answers it, and returns
+ * true. Otherwise returns false, and the command's usual handler must run. A
+ * command for all downloads is applied to the pending main copies first. */
+bool local_copies_run_command(struct core *c, const struct command *command);
+
+/* ---- Copies ------------------------------------------------------------- */
+
+/* Record a share. Takes `r`; the other arguments are those of
+ * transfer_adopt(). */
+void local_copies_add_original(struct core *c, struct item_record *r,
+                               const char *leaves_path, uint64_t request);
+
+/* `undo` has brought a copy's files and its record `r` back. Takes `r`. The
+ * reply to `request` reports a change of roles. */
+void local_copies_add_restored(struct core *c, struct item_record *r,
+                               uint64_t request);
+
+/* Add a duplicate of a row whose record is stored. An outdated one is retired,
+ * and waits for a later version. */
+void local_copies_add_stored(struct core *c, const struct index_row *stored);
+void local_copies_add_outdated(struct core *c, const struct index_row *row);
+
+/* Forget a copy, and answer `request` (0: none) when that is done. Its files
+ * stay. May free `row`. */
+void local_copies_forget(struct core *c, struct index_row *row,
+                         uint64_t request);
+
+/* Make a main download secondary. An unfinished one is paused. */
+void local_copies_demote(struct core *c, struct index_row *row);
+
+/* The member `by` has withdrawn a version, or it was replaced. Its main copy is
+ * no longer offered, and the user's own original may be forgotten. */
+void local_copies_retire(struct core *c, const uint8_t hash[32], const char *by,
+                         bool is_replaced);
+
+/* Set whether the copy is a file of a served directory, and whether it runs. */
+void local_copies_set_served(struct index_row *row, bool is_served);
+void local_copies_set_running(struct core *c, struct index_row *row,
+                              bool is_running);
+
+struct copy_location {
+    const char *directory, *name;
+    const struct storage_stamp *stamps; /* NULL: an original, only renamed */
+    const struct bitfield *good;        /* as in struct item_record */
+    struct item_layout *layout;         /* with `stamps` */
+    bool stays_download;                /* `remove` then needs --delete */
+};
+
+/* Point the row at the path from which the user has shared the whole item,
+ * which may be its old path. No files are moved. The row becomes an original,
+ * unless `at->stays_download`. Call transfer_read_first() before. Returns false
+ * if the row or a secondary copy at that path is busy, or the record is
+ * unreadable. */
+bool local_copies_move(struct core *c, struct index_row *row,
+                       const struct copy_location *at);
+
+/* Forget the secondary copy of the item `l` at this path, because a main copy
+ * is about to take the path. Returns false until that copy is forgotten. */
+bool local_copies_clear_path(struct core *c, const struct listing *l,
+                             const char *directory, const char *name);
+
+/* If `f` is newer than the local copy, describe the update in `out`. */
+void local_copies_fill_update(struct core *c, const struct catalog_file *f,
+                              struct row_file *out);
 
 #endif /* P2P_ENGINE_LOCAL_COPIES_H */

@@ -6,11 +6,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/local_copies/destination.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/transfer/copy_describe.h"
+#include "msgq/event.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -25,7 +35,7 @@ struct request_attempt *request_attempt_await(struct open_request *o,
 
 struct open_request *request_attempt_resume(struct request_attempt *a)
 {
-    struct open_request *o = a->order;
+    struct open_request *o = a->owner;
 
     a->is_busy = a->asks_tracker = false;
     if (o == NULL) {
@@ -117,8 +127,9 @@ void request_attempt_defer(struct open_request *o, enum obstacle cause)
         request_attempt_release(o, e.code, e.text);
         request_store_drop(o);
     } else if (o->request != 0) {
-        text = cause == OBSTACLE_NO_TRACKER ? request_store_awaits(o, e.text)
-                                            : kept_text(o, e.text);
+        text = cause == OBSTACLE_NO_TRACKER
+                   ? copy_describe_tracker_wait(o->all->core, o->group, e.text)
+                   : kept_text(o, e.text);
         reply = event_new(EVENT_REPLY);
         reply->request = o->request;
         reply->code = e.code;
@@ -193,7 +204,7 @@ void request_attempt_hand_over(struct open_request *o)
     task_disown(o->all->core, o->request, o);
     request_store_hide(o);
     request_store_move(o, REQUESTS_RUNNING);
-    o->cause = OBSTACLE_NONE;
+    o->wait.cause = OBSTACLE_NONE;
     o->attempt->has = PENDING_HAS_TRANSFER;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
 }
@@ -201,4 +212,30 @@ void request_attempt_hand_over(struct open_request *o)
 struct index_row *request_attempt_held(const struct open_request *o)
 {
     return index_get(o->all->core->index, o->hash);
+}
+
+void request_attempt_begin(struct open_request *o)
+{
+    request_store_move(o, REQUESTS_STARTING);
+    o->attempt = mem_calloc(1, sizeof *o->attempt);
+    o->attempt->owner = o;
+    o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
+                                                            : ITEM_CLAIM_VACANT;
+    o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
+    o->attempt->words = mem_strdup(o->name);
+    request_attempt_own(o);
+    request_store_inherit_place(o);
+    timer_start(o->all->soon, 0);
+}
+
+bool request_attempt_takes_next(const struct open_request *o)
+{
+    return !o->is_pinned && o->by != NULL && o->wait.cause != OBSTACLE_FAILED;
+}
+
+void request_attempt_await_next(struct open_request *o)
+{
+    request_store_move(o, REQUESTS_HELD); /* that ends its attempt */
+    request_attempt_begin(o);
+    o->attempt->has = PENDING_HAS_REPLACED_VERSION;
 }

@@ -6,6 +6,14 @@
 
 #include "engine/sync/local_copies/request_store.h"
 
+/* Gives `o` a new attempt, and moves it to REQUESTS_STARTING. */
+void request_attempt_begin(struct open_request *o);
+
+/* Whether `o` goes on with the next version when its own is replaced. If so,
+ * the second function has it wait a few seconds for that to be listed. */
+bool request_attempt_takes_next(const struct open_request *o);
+void request_attempt_await_next(struct open_request *o);
+
 /* Marks the attempt as waiting for a callback, and returns that callback's
  * argument. `asks_tracker` says whether the wait may be for the tracker. */
 struct request_attempt *request_attempt_await(struct open_request *o,

@@ -1,19 +1,27 @@
 /* SPDX-License-Identifier: MIT */
+/* request_control: applies pause, cancel and the like to pending downloads. */
 #include "config.h"
-
-#include "engine/sync/local_copies/request_control.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_run.h"
+#include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/schedule.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "msgq/command.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
+#include "trust/listing.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -32,12 +40,6 @@ static bool is_called(const struct index_row *row, const char *group,
            listing_is_by(&l, row->publisher, words);
 }
 
-/* An empty string is a field that is not resolved yet, and matches anything. */
-static bool differs(const char *a, const char *b)
-{
-    return a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0;
-}
-
 /* Finds the row of the pending download that `command` names. Returns 0,
  * P2P_ENOENT, or P2P_EINVAL if the name fits items of several groups or
  * authors. */
@@ -52,7 +54,7 @@ static int find(struct core *c, const struct command *command,
         row = (command->at != NULL ? index_named_copy : index_named)(c->index,
                                                                      name, row);
     } while (row != NULL &&
-             (row->order == NULL || !is_called(row, group, words) ||
+             (row->pending == NULL || !is_called(row, group, words) ||
               (command->at != NULL && !transfer_row_is_at(row, command->at))));
     *out = row;
     if (row == NULL) {
@@ -60,8 +62,8 @@ static int find(struct core *c, const struct command *command,
     }
     for (row = NULL; (row = index_named(c->index, name, row)) != NULL;) {
         if (is_called(row, group, words) &&
-            (differs(row->group, (*out)->group) ||
-             differs(row->by, (*out)->by))) {
+            (request_queue_differs(row->group, (*out)->group) ||
+             request_queue_differs(row->by, (*out)->by))) {
             return err_set(e, P2P_EINVAL,
                            _("several downloads are called %s; give the group, "
                              "and the name as 'downloads' has it"),
@@ -71,48 +73,13 @@ static int find(struct core *c, const struct command *command,
     return 0;
 }
 
-struct index_row *request_control_named(struct core *c,
-                                        const struct command *command)
+struct index_row *local_copies_find_pending(struct core *c,
+                                            const struct command *command)
 {
     struct index_row *row = NULL;
 
     return command->name != NULL && find(c, command, &row, NULL) == 0 ? row
                                                                       : NULL;
-}
-
-void request_control_note_copy(struct core *c, const struct index_row *copy)
-{
-    const struct index_row *row = NULL;
-    struct listing l;
-
-    indexrow_listing(copy, &l);
-    while (request_store_of(c)->stored > 0 &&
-           (row = index_named_copy(c->index, copy->name, row)) != NULL) {
-        struct open_request *o = row->order;
-        const bool is_fulfilled =
-            memcmp(row->hash, copy->hash, INDEX_HASH) == 0;
-
-        if (o == NULL || differs(row->group, copy->group) ||
-            differs(row->by, copy->by) ||
-            ((row->role == INDEX_FURTHER || copy->role == INDEX_FURTHER) &&
-             memcmp(row->copy, copy->copy, INDEX_HASH) != 0)) {
-            continue;
-        }
-        if (o->request == 0 &&
-            (o->cause == OBSTACLE_FAILED
-                 ? o->by != NULL || listing_is_by(&l, copy->publisher, o->name)
-                 : is_fulfilled && row->is_paused)) {
-            request_store_drop(o);
-            row = NULL;
-        } else if (is_fulfilled) {
-            request_store_hide(o); /* it finds the copy when it runs */
-            if (o->list == REQUESTS_ASIDE && o->request != 0) {
-                request_store_make_ready(o); /* `resume` would need its row */
-                timer_start(o->all->soon, 0);
-            }
-            row = NULL;
-        }
-    }
 }
 
 /* ---- Changes ------------------------------------------------------------ */
@@ -134,9 +101,9 @@ static void resume_order(struct open_request *o, const struct command *command)
     }
 }
 
-void request_control_resume(const struct index_row *row)
+void local_copies_resume(const struct index_row *row)
 {
-    resume_order(row->order, NULL);
+    resume_order(request_queue_of(row), NULL);
 }
 
 static void set_sequential(struct open_request *o,
@@ -164,12 +131,12 @@ static void interrupt(struct open_request *o)
     }
 }
 
-void request_control_interrupt(struct core *c, uint64_t request)
+void local_copies_interrupt(struct core *c, uint64_t request)
 {
     struct open_request *o;
 
     for (int list = 0; list < REQUEST_LISTS && request != 0; list++) {
-        TAILQ_FOREACH(o, &request_store_of(c)->lists[list], link)
+        TAILQ_FOREACH(o, &c->local_copies->lists[list], link)
         {
             if (o->request == request) {
                 interrupt(o);
@@ -179,15 +146,15 @@ void request_control_interrupt(struct core *c, uint64_t request)
     }
 }
 
-unsigned request_control_clear(struct core *c)
+unsigned local_copies_clear_failed(struct core *c)
 {
     struct open_request *o,
-        *next = TAILQ_FIRST(&request_store_of(c)->lists[REQUESTS_ASIDE]);
+        *next = TAILQ_FIRST(&c->local_copies->lists[REQUESTS_ASIDE]);
     unsigned count = 0;
 
     while ((o = next) != NULL) {
         next = TAILQ_NEXT(o, link);
-        if (o->cause == OBSTACLE_FAILED && request_store_row(o) != NULL) {
+        if (o->wait.cause == OBSTACLE_FAILED && request_store_row(o) != NULL) {
             request_store_drop(o);
             count++;
         }
@@ -350,7 +317,7 @@ static void change_all(struct local_copies *all, const struct command *command)
     }
 }
 
-bool request_control_run(struct core *c, const struct command *command)
+bool local_copies_run_command(struct core *c, const struct command *command)
 {
     request_action *change = actions[command->kind].change;
     request_action *answer = actions[command->kind].answer;
@@ -360,7 +327,7 @@ bool request_control_run(struct core *c, const struct command *command)
 
     if (command->name == NULL && change != NULL &&
         command->kind != COMMAND_STOP_SHARE) {
-        change_all(request_store_of(c), command);
+        change_all(c->local_copies, command);
     }
     if (command->name == NULL || answer == NULL ||
         find(c, command, &row, &e) == P2P_ENOENT) {
@@ -370,7 +337,7 @@ bool request_control_run(struct core *c, const struct command *command)
         core_reply(c, command->request, e.code, e.text);
         return true;
     }
-    o = row->order;
+    o = request_queue_of(row);
     if (change != NULL) {
         change(o, command);
     }

@@ -7,19 +7,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/core.h"
 #include "engine/local/disk/naming.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "engine/local/disk/xattr_tag.h"
-#include "util/fd.h"
 #include "wire/manifest.h"
 
 /* Returns the copy that keeps `o` from this path, or NULL. A complete secondary
@@ -144,7 +147,7 @@ static void respell_target(struct open_request *o)
 
     while (o->request != 0 && (row = index_named_copy(o->all->core->index,
                                                       o->name, row)) != NULL) {
-        if (row->order != NULL || !index_is_of(row, &o->attempt->listing) ||
+        if (row->pending != NULL || !index_is_of(row, &o->attempt->listing) ||
             (o->file_name != NULL ? strcmp(o->file_name, row->file_name) != 0
                                   : !row->has_own_name)) {
             continue;

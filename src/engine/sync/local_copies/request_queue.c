@@ -3,9 +3,27 @@
 
 #include "engine/sync/local_copies/request_queue.h"
 
+#include <stddef.h>
 #include <string.h>
 
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/local_copies/destination.h"
+#include "trust/listing.h"
 #include "util/mem.h"
+
+struct open_request *request_queue_of(const struct index_row *row)
+{
+    if (row == NULL || row->pending == NULL) {
+        return NULL;
+    }
+    return (struct open_request *)(void *)((char *)row->pending -
+                                           offsetof(struct open_request, wait));
+}
+
+bool request_queue_differs(const char *a, const char *b)
+{
+    return a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0;
+}
 
 const char *request_queue_file_name(const struct open_request *o)
 {

@@ -59,7 +59,7 @@ struct request_turn {
 
 /* The state that a download has only while it is starting or running. */
 struct request_attempt {
-    struct open_request *order; /* NULL: abandoned; freed by the callback */
+    struct open_request *owner; /* NULL: abandoned; freed by the callback */
     int64_t begun_ms;
     int64_t requested_ms; /* since when it waits for requested blocks, or 0 */
     /* The stage: working towards a transfer (WISH), handed over to a transfer,
@@ -128,8 +128,7 @@ struct open_request {
     uint32_t rank;
     uint32_t turn; /* 1 + the queue position for its transfer, or 0 */
     enum keep_choice keep;
-    enum obstacle cause;
-    char *detail;     /* the message of OBSTACLE_FAILED, or NULL */
+    struct request_wait wait;
     uint64_t request; /* the command that waits for it, or 0 */
     /* A copy of copy_request's, until the file list has been read. */
     struct command *command;
@@ -164,13 +163,13 @@ struct author_window {
 
 /* All pending downloads of the engine. */
 struct local_copies {
-    struct core_pending hooks; /* must be first: core->pending points here */
     struct core *core;
     struct request_queue lists[REQUEST_LISTS];
     size_t stored;
     struct destinations targets;
     struct newer *newer;
-    struct map *authors; /* `by` -> struct author_window */
+    struct active_copy *active; /* NULL until the requests are loaded */
+    struct map *authors;        /* `by` -> struct author_window */
     struct map *stalled; /* `by` -> size_t, the number of stalled transfers */
     uint32_t first_rank, last_rank;
     struct timer *soon, *tick, *retry;
@@ -182,6 +181,13 @@ struct local_copies {
     const struct pending_follower *follower; /* or NULL */
     void *follower_arg;
 };
+
+/* The request that `row` stands for. NULL for a copy, and for NULL. */
+struct open_request *request_queue_of(const struct index_row *row);
+
+/* Compares a field of a pending row, in which "" is not resolved yet and
+ * matches anything. */
+bool request_queue_differs(const char *a, const char *b);
 
 /* The name of the copy that `o` would make, as far as it is known. */
 const char *request_queue_file_name(const struct open_request *o);

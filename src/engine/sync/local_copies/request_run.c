@@ -4,32 +4,28 @@
 #include "engine/sync/local_copies/request_run.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/diary/updatenews.h"
-#include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/route.h"
-#include "engine/local/index/index.h"
-#include "engine/local/selection/selection.h"
 #include "engine/sync/local_copies/item_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step_loop.h"
 #include "engine/sync/lookup/group_search.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_promise.h"
-#include "engine/sync/transfer/transfer_secondary.h"
-#include "engine/sync/transfer/transfer_queue.h"
-#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/command.h"
 #include "net/loop.h"
+#include "trust/listing.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/spelling.h"
 #include "wire/manifest.h"
 
 enum { SUCCESSOR_MS = 3000 /* how long to wait for a next version */ };
@@ -213,23 +209,9 @@ static void on_found(void *arg, int code, const char *text, const char *group)
     }
 }
 
-static void begin_attempt(struct open_request *o)
-{
-    request_store_move(o, REQUESTS_STARTING);
-    o->attempt = mem_calloc(1, sizeof *o->attempt);
-    o->attempt->order = o;
-    o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
-                                                            : ITEM_CLAIM_VACANT;
-    o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
-    o->attempt->words = mem_strdup(o->name);
-    request_attempt_own(o);
-    request_store_inherit_place(o);
-    timer_start(o->all->soon, 0);
-}
-
 void request_run_begin(struct open_request *o)
 {
-    begin_attempt(o);
+    request_attempt_begin(o);
     if (o->all->core->session == NULL) {
         request_attempt_set_error(o, P2P_ENOTRACKER, NULL);
         step_loop_run(o, NULL);
@@ -244,7 +226,7 @@ void request_run_begin(struct open_request *o)
 void request_run_known(struct open_request *o, const struct listing *l,
                        const char *publisher, struct manifest *m)
 {
-    begin_attempt(o);
+    request_attempt_begin(o);
     o->attempt->manifest = m;
     set_version(o, l, publisher, m->is_directory);
     step_loop_run(o, NULL);
@@ -273,29 +255,7 @@ static void await_successor(struct open_request *o)
     }
 }
 
-bool request_run_replaced(struct open_request *o)
-{
-    if (o->is_pinned || o->by == NULL || o->cause == OBSTACLE_FAILED) {
-        return false;
-    }
-    request_store_move(o, REQUESTS_HELD); /* that ends its attempt */
-    begin_attempt(o);
-    o->attempt->has = PENDING_HAS_REPLACED_VERSION;
-    return true;
-}
-
-static bool take_replacement(struct open_request *o,
-                             const struct index_row *row)
-{
-    if (row->wish != INDEX_NEWEST || transfer_is_going(row->transfer)) {
-        return false;
-    }
-    /* A rule may give the next version another selection. */
-    transfer_promise_note(&o->promise, row->transfer);
-    return request_run_replaced(o);
-}
-
-/* ---- With the transfer -------------------------------------------------- */
+/* ---- Going on ----------------------------------------------------------- */
 
 /* Handles a failed transfer. If the transfer could not be opened, its row is
  * already gone; when the reason was lack of space, the download waits for
@@ -312,122 +272,6 @@ static void after_failure(struct open_request *o)
     } else {
         request_attempt_refuse(o);
     }
-}
-
-/* Puts the path of an updated copy into the command's answer, because the copy
- * may be in any directory, and a script sees no notices. */
-static void say_where(const struct open_request *o)
-{
-    char *name = spelling_shown(o->name);
-    char *where = mem_printf(_("%s is up to date: %s/%s"), name,
-                             o->attempt->directory, o->attempt->file_name);
-
-    task_set_text(o->all->core, o->request, where);
-    free(where);
-    free(name);
-}
-
-static void grow_window(const struct open_request *o)
-{
-    if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
-        !o->attempt->is_late) {
-        o->author->window = itemwindow_grow(o->author->window, o->size);
-    }
-}
-
-static void ask_again(struct open_request *o)
-{
-    o->attempt->has = PENDING_HAS_WISH;
-    o->attempt->look = (struct path_finding){0};
-}
-
-/* Whether the finished copy `row` lacks files that were promised to the
- * command. If so, the attempt is set to fail. Before that, --only is applied
- * once more, since it adds files that a rule's --only has dropped. */
-static bool breaks_promise(struct open_request *o, const struct index_row *row)
-{
-    struct file_selection *asked = NULL;
-    char *why;
-
-    selection_add(&asked, SELECT_ONLY, o->only);
-    why = transfer_promise_error(row->transfer, o->promise, asked);
-    selection_clear(&asked);
-    if (why == NULL) {
-        return false;
-    }
-    if (o->only != NULL && !o->has_repeated) {
-        o->has_repeated = true;
-        ask_again(o);
-    } else {
-        request_attempt_set_error(o, P2P_ENOENT, why);
-    }
-    free(why);
-    return true;
-}
-
-/* Takes the download, and its command, back from the transfer. */
-static void take_back(struct open_request *o)
-{
-    request_attempt_own(o);
-    request_store_move(o, REQUESTS_STARTING);
-}
-
-bool request_run_take_end(struct open_request *o, const struct index_row *row,
-                          int code, const char *why)
-{
-    const bool has_command = o->request != 0;
-
-    if (o->all->core->is_stopping) {
-        request_store_free(o); /* the next start checks whether it began */
-        return false;
-    }
-    timer_start(o->all->soon, 0);
-    if (code == P2P_ECANCELED && take_replacement(o, row)) {
-        return true;
-    }
-    if (code == 0 && has_command && breaks_promise(o, row)) {
-        take_back(o);
-        return true;
-    }
-    if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
-        !(o->is_interactive && task_text(o->all->core, o->request) != NULL)) {
-        say_where(o);
-    }
-    /* A former main copy that needed no update gets its role back, unless
-     * another command, such as undo, is about to fill that role. */
-    if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
-        o->attempt->claim == ITEM_CLAIM_ALWAYS &&
-        copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
-                         COPYLOCK_MAIN) == NULL) {
-        transfer_secondary_assign(
-            o->all->core,
-            (struct role_change){row->name,
-                                 index_find(o->all->core->index, &row->key),
-                                 true, 0});
-    }
-    if (code == 0 && row->role == INDEX_FURTHER) {
-        struct listing l;
-
-        indexrow_listing(row, &l);
-        updatenews_check_backup(o->all->core, o->request, row->group, &l);
-    }
-    /* The command joined a follow rule's update, which restores no deleted
-     * files. A command must restore them, so reconcile once more. */
-    if (code == 0 && has_command && o->attempt->has_joined_rule) {
-        ask_again(o);
-    } else if (code == 0 || code == P2P_ECANCELED ||
-               (has_command && !err_is_no_room(code))) {
-        if (!has_command && code == 0) {
-            grow_window(o);
-            request_store_tally(o, 0, NULL);
-        }
-        request_store_drop(o);
-        return false;
-    } else {
-        request_attempt_set_error(o, code, why);
-    }
-    take_back(o);
-    return true;
 }
 
 void request_run_continue(struct open_request *o)

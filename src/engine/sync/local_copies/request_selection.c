@@ -7,18 +7,21 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/local/index/index.h"
+#include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/selection/selection_internal.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrecord.h"
 #include "engine/local/update/reselect.h"
-#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/copy_request.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
+#include "util/err.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
 static struct file_selection *merge_into(const struct index_row *row,

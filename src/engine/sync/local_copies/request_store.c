@@ -13,21 +13,35 @@
 
 #include "crypto/sha256.h"
 #include "engine/core/diary/updatenews.h"
-#include "engine/core/session/tracker_offline_text.h"
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
-#include "engine/group/history/route.h"
+#include "engine/group/history/group_parts.h"
+#include "engine/local/index/dbrow.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/local_copies/plan_target.h"
-#include "engine/sync/local_copies/item_facts.h"
+#include "engine/local/selection/selection_internal.h"
+#include "engine/peers/policy/itemwindow.h"
+#include "engine/sync/local_copies/copy_request.h"
 #include "engine/sync/local_copies/destination.h"
+#include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/plan_target.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_source.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_queue.h"
+#include "msgq/command.h"
+#include "msgq/event.h"
 #include "net/loop.h"
+#include "trust/listing.h"
+#include "trust/roster.h"
 #include "util/buf.h"
+#include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -45,11 +59,6 @@ enum {
     STORED_NO_KEEP = 512,
     STORED_FOR_LINK = 1024
 };
-
-struct local_copies *request_store_of(const struct core *c)
-{
-    return (struct local_copies *)c->pending;
-}
 
 static struct profiledb *db_of(const struct local_copies *all)
 {
@@ -109,7 +118,7 @@ void request_store_free_attempt(struct request_attempt *a)
 static void end_attempt(struct open_request *o)
 {
     if (o->attempt != NULL && o->attempt->is_busy) {
-        o->attempt->order = NULL;
+        o->attempt->owner = NULL;
     } else if (o->attempt != NULL) {
         request_store_free_attempt(o->attempt);
     }
@@ -158,11 +167,11 @@ void request_store_make_ready(struct open_request *o)
 
     request_store_move(o, o->size > TRANSFER_QUEUE_SMALL ? REQUESTS_LARGE
                                                          : REQUESTS_SMALL);
-    if (o->cause != OBSTACLE_NONE && row != NULL) {
+    if (o->wait.cause != OBSTACLE_NONE && row != NULL) {
         index_changed(o->all->core->index, row);
     }
-    o->cause = OBSTACLE_NONE;
-    mem_set_string(&o->detail, NULL);
+    o->wait.cause = OBSTACLE_NONE;
+    mem_set_string(&o->wait.detail, NULL);
 }
 
 static void tell_owner(struct open_request *o, struct request_result result)
@@ -193,7 +202,7 @@ void request_store_free(struct open_request *o)
     selection_clear(&o->inherited_filter);
     selection_clear(&o->promise);
     free(o->anew_directory);
-    free(o->detail);
+    free(o->wait.detail);
     command_free(o->command);
     free(o);
 }
@@ -206,7 +215,7 @@ struct index_row *request_store_row(const struct open_request *o)
 
     do {
         row = index_with_hash(o->all->core->index, o->hash, row);
-    } while (row != NULL && row->order != o);
+    } while (row != NULL && row->pending != &o->wait);
     return row;
 }
 
@@ -219,8 +228,8 @@ struct open_request *request_store_next(const struct local_copies *all,
 
     do {
         row = index_with_hash(all->core->index, hash, row);
-    } while (row != NULL && row->order == NULL);
-    return row != NULL ? row->order : NULL;
+    } while (row != NULL && row->pending == NULL);
+    return request_queue_of(row);
 }
 
 bool request_store_is_paused(const struct open_request *o)
@@ -306,7 +315,7 @@ static void show(struct open_request *o, struct index_row *row)
         g != NULL ? roster_find(group_roster(g), o->by) : NULL;
 
     row->publisher = m != NULL ? m->card.name : "";
-    row->order = o;
+    row->pending = &o->wait;
     index_set_role(o->all->core->index, index_put(o->all->core->index, row),
                    (enum index_role)row->role);
     o->all->stored += !o->is_stored;
@@ -324,7 +333,7 @@ static void store(const struct open_request *o, const struct index_row *row)
                      (o->updates_original ? STORED_ORIGINAL : 0) |
                      (o->takes_hidden ? STORED_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
-                     (o->cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
+                     (o->wait.cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
     size_t size;
     uint8_t *encoded = indexrow_encode(row, &size);
     struct buf value;
@@ -333,7 +342,7 @@ static void store(const struct open_request *o, const struct index_row *row)
     pack_number(&value, flags);
     pack_text(&value, o->by == NULL ? o->name : NULL);
     pack_text(&value, o->only);
-    pack_text(&value, o->cause == OBSTACLE_FAILED ? o->detail : NULL);
+    pack_text(&value, o->wait.cause == OBSTACLE_FAILED ? o->wait.detail : NULL);
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
     selection_pack(&value, o->filter);
@@ -356,9 +365,9 @@ static struct open_request *find_at(const struct open_request *o,
     do {
         row = index_named_copy(o->all->core->index, listing_name_in(o->name),
                                row);
-    } while (row != NULL && (row->order == NULL || row->order == o ||
+    } while (row != NULL && (row->pending == NULL || row->pending == &o->wait ||
                              memcmp(row->copy, key->copy, INDEX_HASH) != 0));
-    return row != NULL ? row->order : NULL;
+    return request_queue_of(row);
 }
 
 static void unstore(struct open_request *o)
@@ -396,7 +405,7 @@ void request_store_inherit_place(struct open_request *o)
 {
     const struct open_request *twin = request_store_twin(o);
 
-    if (twin != NULL && twin->cause != OBSTACLE_FAILED &&
+    if (twin != NULL && twin->wait.cause != OBSTACLE_FAILED &&
         o->target == TARGET_ANYWHERE && twin->traits->is_stored) {
         request_queue_set_destination(o, twin->destination->directory,
                                       twin->file_name);
@@ -467,11 +476,11 @@ static void take_options(struct open_request *o,
     o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     if (o->is_interactive && o->only != NULL && twin->request == 0 &&
         twin->traits->has_typed_selection &&
-        obstacle_has(twin->cause, OBSTACLE_NEEDS_SPACE)) {
+        obstacle_has(twin->wait.cause, OBSTACLE_NEEDS_SPACE)) {
         task_set_text(
             o->all->core, o->request,
             _("This selection replaces that of the unfinished download"));
-    } else if (twin->cause != OBSTACLE_FAILED) {
+    } else if (twin->wait.cause != OBSTACLE_FAILED) {
         inherit(o, twin);
     }
 }
@@ -487,7 +496,7 @@ static void replace_twin(struct open_request *o)
     if (o->target == TARGET_ANYWHERE || request_queue_has_same_path(o, twin)) {
         take_options(o, twin);
     }
-    if (twin->cause != OBSTACLE_FAILED && twin->request == 0 &&
+    if (twin->wait.cause != OBSTACLE_FAILED && twin->request == 0 &&
         twin->traits->reports_itself) {
         tell_replaced(o, twin);
     }
@@ -521,7 +530,7 @@ bool request_store_keep(struct open_request *o, struct err *e)
     struct index_row row = row_of(o);
 
     if (index_find(x, &row.key) != NULL ||
-        (there != NULL ? there->order == NULL
+        (there != NULL ? there->pending == NULL
                        : index_check_room(x, 1, e) < 0)) {
         return false;
     }
@@ -537,7 +546,7 @@ void request_store_set_paused(struct open_request *o, bool is_paused)
 
     row.is_paused = is_paused;
     if (is_paused) {
-        o->cause = OBSTACLE_NONE;
+        o->wait.cause = OBSTACLE_NONE;
         request_store_move(o, REQUESTS_ASIDE);
     } else {
         request_store_make_ready(o);
@@ -550,8 +559,8 @@ bool request_store_hold(struct open_request *o, enum obstacle cause,
 {
     const struct index_row *row = request_store_row(o);
 
-    o->cause = cause;
-    mem_set_string(&o->detail, detail);
+    o->wait.cause = cause;
+    mem_set_string(&o->wait.detail, detail);
     request_store_move(o, cause == OBSTACLE_FAILED ? REQUESTS_ASIDE
                                                    : REQUESTS_HELD);
     if (row == NULL || o->list == REQUESTS_ASIDE || cause == OBSTACLE_AWAY) {
@@ -579,6 +588,41 @@ void request_store_bind(struct open_request *o, const struct listing *l)
     o->serial = l->serial;
     if (was_stored) {
         (void)request_store_keep(o, NULL);
+    }
+}
+
+void request_store_note_copy(struct core *c, const struct index_row *copy)
+{
+    const struct index_row *row = NULL;
+    struct listing l;
+
+    indexrow_listing(copy, &l);
+    while (c->local_copies->stored > 0 &&
+           (row = index_named_copy(c->index, copy->name, row)) != NULL) {
+        struct open_request *o = request_queue_of(row);
+        const bool is_fulfilled =
+            memcmp(row->hash, copy->hash, INDEX_HASH) == 0;
+
+        if (o == NULL || request_queue_differs(row->group, copy->group) ||
+            request_queue_differs(row->by, copy->by) ||
+            ((row->role == INDEX_FURTHER || copy->role == INDEX_FURTHER) &&
+             memcmp(row->copy, copy->copy, INDEX_HASH) != 0)) {
+            continue;
+        }
+        if (o->request == 0 &&
+            (o->wait.cause == OBSTACLE_FAILED
+                 ? o->by != NULL || listing_is_by(&l, copy->publisher, o->name)
+                 : is_fulfilled && row->is_paused)) {
+            request_store_drop(o);
+            row = NULL;
+        } else if (is_fulfilled) {
+            request_store_hide(o); /* it finds the copy when it runs */
+            if (o->list == REQUESTS_ASIDE && o->request != 0) {
+                request_store_make_ready(o); /* `resume` would need its row */
+                timer_start(o->all->soon, 0);
+            }
+            row = NULL;
+        }
     }
 }
 
@@ -623,10 +667,10 @@ static void restore(struct local_copies *all, struct stored_pending *s)
     o->filter = selection_parse(s->filter);
     o->inherited_filter = selection_parse(s->inherited);
     o->anew_directory = mem_strdup(s->anew_directory);
-    o->detail = mem_strdup(s->failure);
-    o->cause = o->detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
-    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == OBSTACLE_NONE) {
-        o->cause = OBSTACLE_AWAY;
+    o->wait.detail = mem_strdup(s->failure);
+    o->wait.cause = o->wait.detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->wait.cause == OBSTACLE_NONE) {
+        o->wait.cause = OBSTACLE_AWAY;
         o->destination->mount.code = P2P_ENOENT; /* until the check has run */
         (void)destination_is_fresh(o->destination, 0);
     }
@@ -683,9 +727,9 @@ static int compare_ranks(const void *left, const void *right)
 /* Puts a restored download into its list. */
 static void enter_list(struct open_request *o)
 {
-    if (request_store_is_paused(o) || o->cause == OBSTACLE_FAILED) {
+    if (request_store_is_paused(o) || o->wait.cause == OBSTACLE_FAILED) {
         request_store_move(o, REQUESTS_ASIDE);
-    } else if (o->cause != OBSTACLE_NONE) {
+    } else if (o->wait.cause != OBSTACLE_NONE) {
         request_store_move(o, REQUESTS_HELD);
     } else {
         request_store_make_ready(o);
@@ -733,58 +777,4 @@ void request_store_tally(struct open_request *o, int code, const char *why)
         mem_set_string(&y->why, why);
     }
     timer_start(o->all->soon, 0);
-}
-
-char *request_store_awaits(const struct open_request *o, const char *why)
-{
-    const struct session *s = o->all->core->session;
-    struct route r = route_of(o->all->core, o->group);
-    char *advice = NULL, *text;
-
-    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
-         i++) {
-        const struct uplink *u = session_uplink(s, i);
-
-        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
-            advice = tracker_offline_advice(u);
-        }
-    }
-    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
-                        "or a member who has the file can be reached%s%s"),
-                      why, advice != NULL ? ". " : "",
-                      advice != NULL ? advice : "");
-    free(advice);
-    return text;
-}
-
-/* The caller frees the result. */
-static char *explain(const struct open_request *o, enum obstacle obstacle)
-{
-    struct core *c = o->all->core;
-
-    if (obstacle == OBSTACLE_FAILED) {
-        return mem_strdup(o->detail);
-    }
-    if (obstacle != OBSTACLE_NO_TRACKER) {
-        return mem_strdup(_(obstacle_type(obstacle)->unbegun_sentence));
-    }
-    if (route_is_connecting(c, o->group)) {
-        return mem_strdup(_("connecting to the tracker"));
-    }
-    return request_store_awaits(o, route_absence(c, o->group));
-}
-
-int request_store_describe(const struct open_request *o, char **reason)
-{
-    enum obstacle obstacle = o->cause;
-
-    if (request_store_is_paused(o)) {
-        obstacle = OBSTACLE_PAUSED;
-    } else if (obstacle == OBSTACLE_NONE) {
-        obstacle = OBSTACLE_QUEUE;
-    }
-    if (reason != NULL) {
-        *reason = explain(o, obstacle);
-    }
-    return obstacle;
 }

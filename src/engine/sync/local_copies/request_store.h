@@ -7,8 +7,6 @@
 
 #include "engine/sync/local_copies/request_queue.h"
 
-struct local_copies *request_store_of(const struct core *c);
-
 /* Creates a download of the item that the user calls `words`. It begins in
  * REQUESTS_STARTING, and is not stored. `group` may be NULL. */
 struct open_request *request_store_new(struct local_copies *all,
@@ -72,12 +70,12 @@ void request_store_free_attempt(struct request_attempt *a);
  * success. */
 void request_store_tally(struct open_request *o, int code, const char *why);
 
+/* `copy` is about to enter the index.
+ * Removes the rows of the pending downloads that it fulfils or makes obsolete,
+ * since they would hide it. */
+void request_store_note_copy(struct core *c, const struct index_row *copy);
+
 /* Restores the downloads that are stored in profile.db. */
 void request_store_load(struct local_copies *all);
-/* Returns the message for a download that waits for the tracker: `why`,
- * followed by what will happen next. The caller frees it. */
-char *request_store_awaits(const struct open_request *o, const char *why);
-/* The hook core->pending->describe. */
-int request_store_describe(const struct open_request *o, char **reason);
 
 #endif /* P2P_ENGINE_REQUEST_STORE_H */

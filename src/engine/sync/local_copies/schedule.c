@@ -5,19 +5,26 @@
 
 #include <stdlib.h>
 
+#include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/lan/lan.h"
-#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/item_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_run.h"
-#include "engine/sync/local_copies/destination.h"
+#include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "msgq/event.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -173,15 +180,15 @@ static void refresh(const struct open_request *o, struct map *asked)
 {
     struct core *c = o->all->core;
 
-    if (o->cause == OBSTACLE_AWAY) {
+    if (o->wait.cause == OBSTACLE_AWAY) {
         (void)destination_is_fresh(o->destination,
                                    loop_now_ms(c->loop) - RETRY_MS / 2);
     } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
         return;
-    } else if (o->cause == OBSTACLE_NO_HOLDER) {
+    } else if (o->wait.cause == OBSTACLE_NO_HOLDER) {
         map_put_text(asked, o->group, c);
         filelist_ask(c->files, o->group, o->name, NULL, NULL);
-    } else if (o->cause == OBSTACLE_NO_TRACKER) {
+    } else if (o->wait.cause == OBSTACLE_NO_TRACKER) {
         map_put_text(asked, o->group, c);
         (void)filelist_seek(c->files, o->group, P2P_ENOTRACKER);
     }
@@ -206,8 +213,8 @@ void schedule_on_retry(void *orders)
             request_store_make_ready(o);
             continue;
         }
-        if (cause != o->cause) {
-            o->cause = cause;
+        if (cause != o->wait.cause) {
+            o->wait.cause = cause;
             index_changed(all->core->index, request_store_row(o));
         }
         refresh(o, asked);
@@ -434,10 +441,10 @@ static bool keep_slow(struct local_copies *all, int64_t now)
 
     TAILQ_FOREACH(o, &all->lists[REQUESTS_STARTING], link)
     {
-        if (o->cause == OBSTACLE_NONE && o->attempt->asks_tracker &&
+        if (o->wait.cause == OBSTACLE_NONE && o->attempt->asks_tracker &&
             now - o->attempt->begun_ms >= PATIENCE_MS &&
             request_attempt_has_group(o)) {
-            o->cause = OBSTACLE_SLOW_TRACKER;
+            o->wait.cause = OBSTACLE_SLOW_TRACKER;
             (void)request_store_keep(o, NULL);
             return true;
         }

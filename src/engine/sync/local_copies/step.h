@@ -17,12 +17,12 @@ struct running_step {
     struct index_row *row, *base;
 };
 
-enum step_result {
+enum step_end {
     STEP_DONE,     /* plan the next one at once */
     STEP_RETURNED, /* an event continues the request, which may be freed */
 };
 
-typedef enum step_result step_fn(const struct running_step *s);
+typedef enum step_end step_fn(const struct running_step *s);
 
 /* step_learn.c */
 step_fn step_learn_wait, step_learn_open, step_learn_path,

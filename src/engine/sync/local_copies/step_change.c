@@ -6,41 +6,53 @@
 #include <string.h>
 
 #include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
-#include "engine/local/index/index.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/selection/selection_internal.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/sync/local_copies/hidden_consent.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_attempt.h"
-#include "engine/sync/local_copies/hidden_consent.h"
 #include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_selection.h"
+#include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/local_copies/step_open.h"
+#include "engine/sync/local_copies/step_result.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_promise.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "msgq/event.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum step_result step_change_give_way(const struct running_step *s)
+enum step_end step_change_give_way(const struct running_step *s)
 {
     transfer_choice_give_way(s->row->transfer);
     return STEP_DONE;
 }
 
-enum step_result step_change_demote(const struct running_step *s)
+enum step_end step_change_demote(const struct running_step *s)
 {
-    transfer_secondary_demote(s->request->all->core, s->row);
+    local_copies_demote(s->request->all->core, s->row);
     timer_start(s->request->all->soon, 0);
     return STEP_RETURNED;
 }
@@ -59,7 +71,7 @@ static void inherit_selection(const struct running_step *s)
     }
 }
 
-enum step_result step_change_forget(const struct running_step *s)
+enum step_end step_change_forget(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
@@ -78,7 +90,7 @@ enum step_result step_change_forget(const struct running_step *s)
     a->forgotten = copy->key;
     a->has_forgotten_main |= copy->is_main;
     a->look = (struct path_finding){0};
-    transfer_pool_forget(o->all->core, s->row, 0);
+    local_copies_forget(o->all->core, s->row, 0);
     timer_start(o->all->soon, 0);
     return STEP_RETURNED;
 }
@@ -100,6 +112,12 @@ static void replace_selection(const struct running_step *s,
         core_notice(o->all->core, NOTICE_INFO, row->group, row->name, "%s: %s",
                     row->name, text);
     }
+}
+
+static struct transfer_ask ask_of(struct open_request *o)
+{
+    return (struct transfer_ask){
+        .on_end = step_result_take, .owner = o, .only = o->only};
 }
 
 /* ---- Joining a copy ----------------------------------------------------- */
@@ -173,20 +191,17 @@ static void note_promises(const struct local_copies *all,
             transfer_promise_note(&o->promise, row->transfer);
         }
     }
-    if (all->follower != NULL) {
-        all->follower->on_reselect(all->follower_arg, row);
-    }
 }
 
 /* If the copy's transfer is an update and there is no --only, its selection
  * stays as it is. */
-enum step_result step_change_join(const struct running_step *s)
+enum step_end step_change_join(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
     const struct index_row *row = s->row;
     struct transfer *t = row->transfer;
-    struct transfer_ask ask = {.order = o};
+    struct transfer_ask ask = ask_of(o);
 
     if (!choose_at(s, &ask)) {
         bitfield_free(ask.files);
@@ -314,7 +329,7 @@ static struct item_record *make_record(const struct running_step *s)
     return r;
 }
 
-enum step_result step_change_download(const struct running_step *s)
+enum step_end step_change_download(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
@@ -346,7 +361,7 @@ enum step_result step_change_download(const struct running_step *s)
     a->is_new = true;
     a->is_update = s->base != NULL;
     request_attempt_hand_over(o);
-    a->row = transfer_download(c, r, o, o->request);
+    a->row = step_open_download(c, r, ask_of(o), o->request);
     core_stir(c);
     return STEP_RETURNED;
 }

@@ -3,19 +3,24 @@
 #include "config.h"
 
 #include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/path_check/path_look.h"
-#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
-enum step_result step_learn_wait(const struct running_step *s)
+enum step_end step_learn_wait(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -30,7 +35,7 @@ enum step_result step_learn_wait(const struct running_step *s)
     return STEP_RETURNED;
 }
 
-enum step_result step_learn_open(const struct running_step *s)
+enum step_end step_learn_open(const struct running_step *s)
 {
     struct core *c = s->request->all->core;
 
@@ -59,7 +64,7 @@ static void on_looked(void *attempt, enum path_verdict verdict, const char *why)
     o->attempt->on_answer(o, NULL);
 }
 
-enum step_result step_learn_path(const struct running_step *s)
+enum step_end step_learn_path(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -69,7 +74,7 @@ enum step_result step_learn_path(const struct running_step *s)
     return STEP_RETURNED;
 }
 
-enum step_result step_learn_path_again(const struct running_step *s)
+enum step_end step_learn_path_again(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -79,7 +84,7 @@ enum step_result step_learn_path_again(const struct running_step *s)
     return STEP_RETURNED;
 }
 
-enum step_result step_learn_destination(const struct running_step *s)
+enum step_end step_learn_destination(const struct running_step *s)
 {
     (void)destination_is_fresh(s->request->destination,
                                item_facts_checked_since_ms(s->request));
@@ -97,7 +102,7 @@ static void on_group(void *attempt, int code, const char *text, struct group *g)
     }
 }
 
-enum step_result step_learn_group(const struct running_step *s)
+enum step_end step_learn_group(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -115,7 +120,7 @@ static void on_manifest(void *attempt, int code, const char *text,
     on_group(a, code, text, NULL);
 }
 
-enum step_result step_learn_manifest(const struct running_step *s)
+enum step_end step_learn_manifest(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
@@ -141,7 +146,7 @@ static void on_lineage(void *attempt, int code, const char *text,
                        struct manifest *m)
 {
     struct request_attempt *a = attempt;
-    struct open_request *o = a->order;
+    struct open_request *o = a->owner;
 
     if (o != NULL && code == 0) {
         o->is_anew = !m->has_base;
@@ -153,7 +158,7 @@ static void on_lineage(void *attempt, int code, const char *text,
     on_manifest(a, code, text, m);
 }
 
-enum step_result step_learn_lineage(const struct running_step *s)
+enum step_end step_learn_lineage(const struct running_step *s)
 {
     struct open_request *o = s->request;
 

@@ -3,9 +3,14 @@
 
 #include "engine/sync/local_copies/step_loop.h"
 
+#include "engine/core/state/core.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/step.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -52,8 +57,8 @@ static void keep_open(const struct open_request *o,
     }
 }
 
-static enum step_result take_step(struct open_request *o,
-                                  const struct copy_step *plan)
+static enum step_end take_step(struct open_request *o,
+                               const struct copy_step *plan)
 {
     const struct running_step s = {.request = o,
                                    .plan = plan,
@@ -79,7 +84,7 @@ static enum step_result take_step(struct open_request *o,
 
 void step_loop_run(struct open_request *o, const struct group *ready)
 {
-    enum step_result result = STEP_DONE;
+    enum step_end result = STEP_DONE;
 
     o->attempt->on_answer = step_loop_run;
     o->attempt->turn = (struct request_turn){.group = ready};

@@ -5,23 +5,32 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/hidden_consent.h"
+#include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/plan_step.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
+#include "trust/listing.h"
+#include "trust/roster.h"
 #include "util/bitfield.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum step_result step_refuse_defer(const struct running_step *s)
+enum step_end step_refuse_defer(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -93,7 +102,7 @@ static void explain(struct open_request *o, enum step_refusal refusal,
     }
 }
 
-enum step_result step_refuse(const struct running_step *s)
+enum step_end step_refuse(const struct running_step *s)
 {
     explain(s->request, s->plan->refusal, s->row);
     request_attempt_give_up(s->request);

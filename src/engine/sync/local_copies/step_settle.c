@@ -5,21 +5,28 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
+#include "engine/local/index/indexrow.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/selection/selection_internal.h"
+#include "engine/sync/local_copies/copy_request.h"
+#include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_path.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_selection.h"
+#include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum step_result step_settle_version(const struct running_step *s)
+enum step_end step_settle_version(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
@@ -43,7 +50,7 @@ enum step_result step_settle_version(const struct running_step *s)
     return STEP_DONE;
 }
 
-enum step_result step_settle_path(const struct running_step *s)
+enum step_end step_settle_path(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
@@ -51,7 +58,7 @@ enum step_result step_settle_path(const struct running_step *s)
         o->target = TARGET_NAMED;
     }
     request_queue_set_destination(o, s->row->directory, s->row->file_name);
-    if (o->cause == OBSTACLE_SLOW_TRACKER) {
+    if (o->wait.cause == OBSTACLE_SLOW_TRACKER) {
         (void)request_store_keep(o, NULL); /* it was stored without its path */
     }
     return STEP_DONE;
@@ -93,7 +100,7 @@ static void ask_rule(struct open_request *o, const struct index_row *base)
     selection_clear(&filter);
 }
 
-enum step_result step_settle_new_path(const struct running_step *s)
+enum step_end step_settle_new_path(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
@@ -114,7 +121,7 @@ enum step_result step_settle_new_path(const struct running_step *s)
     return STEP_DONE;
 }
 
-enum step_result step_settle_name(const struct running_step *s)
+enum step_end step_settle_name(const struct running_step *s)
 {
     struct open_request *o = s->request;
 

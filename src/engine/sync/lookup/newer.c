@@ -20,7 +20,6 @@
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -275,8 +274,8 @@ static struct index_row *find_older(struct index *x,
                : NULL;
 }
 
-void newer_note(struct newer *n, const struct catalog_file *f,
-                struct row_file *row)
+struct index_row *newer_note(struct newer *n, const struct catalog_file *f,
+                             struct row_file *row)
 {
     struct index_row *original =
         !f->is_dropped && text_equal(f->by, profile_user_id(n->core->profile))
@@ -289,11 +288,7 @@ void newer_note(struct newer *n, const struct catalog_file *f,
         held != NULL ? map_get(n->by_held, held->hash, INDEX_HASH) : NULL;
 
     if (held == NULL) {
-        return;
-    }
-    if (row == NULL && held->wish == INDEX_NOT_WANTED) {
-        /* The copy was replaced, not withdrawn, so list it again. */
-        transfer_update_retire(n->core, held, true);
+        return NULL;
     }
     if (e == NULL) {
         e = mem_calloc(1, sizeof *e);
@@ -327,6 +322,7 @@ void newer_note(struct newer *n, const struct catalog_file *f,
         row->reason = original_describe_behind(
             e->newest, e->computer[0] != '\0' ? e->computer : NULL);
     }
+    return held;
 }
 
 static void on_row(void *arg, const struct index_row *row, bool is_removed)

@@ -7,6 +7,7 @@
 
 struct catalog_file;
 struct core;
+struct index_row;
 struct newer;
 struct row_file;
 
@@ -18,8 +19,8 @@ void newer_free(struct newer *n);
 /* Call when the catalog entry `f` has changed or is displayed. If it is newer
  * than a local copy, schedules an estimate and fills `row`, which may be NULL:
  * `has_update`, the update_ fields as far as they are known, and for an
- * outdated original also `cause` and `reason`. */
-void newer_note(struct newer *n, const struct catalog_file *f,
-                struct row_file *row);
+ * outdated original also `cause` and `reason`. Returns that copy, or NULL. */
+struct index_row *newer_note(struct newer *n, const struct catalog_file *f,
+                             struct row_file *row);
 
 #endif /* P2P_ENGINE_NEWER_H */

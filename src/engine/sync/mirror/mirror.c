@@ -18,6 +18,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror_parts.h"
@@ -27,7 +28,6 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/command.h"
@@ -67,7 +67,7 @@ void mirror_each_item(struct mirror *s,
 bool mirror_unpublished(struct mirror *s, const struct index_row *row,
                         bool is_replaced, bool *by_us)
 {
-    const struct mirror_refusal why = {.stamp = location_row_stamp(row),
+    const struct mirror_refusal why = {.stamp = itemrow_stamp(row),
                                        .cause = LEFTOUT_REFUSED,
                                        .is_replaced = true};
     char path[PATH_MAX];

@@ -11,6 +11,7 @@
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
@@ -413,7 +414,7 @@ static void forget_item(struct mirror *s, struct index_row *row)
 {
     serve_unpublished_set_withdrawing(s, row, false);
     serve_renames_forget(s, row->hash);
-    transfer_pool_forget(s->core, row, 0);
+    local_copies_forget(s->core, row, 0);
     s->is_count_stale = true;
 }
 

@@ -15,6 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/first_scan.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrorlist.h"
@@ -23,7 +24,6 @@
 #include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/location/location_row.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -147,7 +147,7 @@ bool mirrors_is_served(struct mirrors *v, const char *group,
 static void mark_served(struct core *c, struct index_row *row)
 {
     (void)c;
-    location_row_set_served(row, true);
+    local_copies_set_served(row, true);
 }
 
 static void on_stored(void *arg, const struct mirrorlist_entry *entry)
@@ -213,8 +213,8 @@ static bool holds_secrets(const struct core *c, const char *directory)
 /* Everything of a directory that was stopped goes on, too. */
 static void resume(struct core *c, struct index_row *row)
 {
-    location_row_set_served(row, true);
-    location_row_set_running(c, row, true);
+    local_copies_set_served(row, true);
+    local_copies_set_running(c, row, true);
 }
 
 static void start_serving(struct core *c, const struct command *command,
@@ -272,8 +272,8 @@ void mirrors_command(struct core *c, const struct command *command)
 
 static void stop_item(struct core *c, struct index_row *row)
 {
-    location_row_set_served(row, false);
-    location_row_set_running(c, row, false);
+    local_copies_set_served(row, false);
+    local_copies_set_running(c, row, false);
 }
 
 /* With an item's name, the path is that of its file, at any depth in the served

@@ -36,7 +36,7 @@ static void add(struct published_folders **list, char *path)
 /* An author may also publish from a folder that she has downloaded. */
 static bool is_published(const struct core *c, const struct index_row *row)
 {
-    if (!row->is_directory || row->order != NULL) {
+    if (!row->is_directory || row->pending != NULL) {
         return false;
     }
     return row->is_original ||

@@ -13,10 +13,10 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_parts.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -102,11 +102,10 @@ int relocate_move(const struct relocate_setup *from, const char *to)
     if (row != NULL) {
         sharing_move_notes(c, row, to);
     }
-    is_moved =
-        row == NULL ||
-        location_row_move(c, row,
-                          &(struct location_row_files){.directory = directory,
-                                                       .name = slash + 1});
+    is_moved = row == NULL ||
+               local_copies_move(c, row,
+                                 &(struct copy_location){.directory = directory,
+                                                         .name = slash + 1});
     free(directory);
     return is_moved ? 0 : row->transfer != NULL ? P2P_EBUSY : P2P_ENOENT;
 }

@@ -12,14 +12,16 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/store/provenance.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/serve_renames.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/location/location_row.h"
+#include "engine/sync/path_check/path_mark.h"
 #include "engine/sync/share/sharing.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -47,7 +49,7 @@ struct served_count {
 static bool is_being_fetched(const struct mirror *s,
                              const struct index_row *row, char *path)
 {
-    return row->state == INDEX_INCOMPLETE && row->order == NULL &&
+    return row->state == INDEX_INCOMPLETE && row->pending == NULL &&
            !row->is_directory && strcmp(row->by, s->user_id) == 0 &&
            mirrorplan_path_in(s->directory, row->directory, row->file_name,
                               path);
@@ -333,7 +335,7 @@ static bool is_unchanged(const struct mirror *s, const struct index_row *row,
                          const struct dirscan_file *file)
 {
     const struct group *g = group_find(s->core, s->group);
-    struct storage_stamp hashed = location_row_stamp(row);
+    struct storage_stamp hashed = itemrow_stamp(row);
 
     /* A damaged row may have a matching stamp, because the check that found
      * other content has stamped the file again. */
@@ -368,13 +370,13 @@ static void compare_row(struct mirror *s, struct index_row *row)
     if (!mirror_work_path(s, row, path)) {
         return;
     }
-    location_row_set_served(row, true);
+    local_copies_set_served(row, true);
     serve_unpublished_note_row(s, path, row);
     file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || place_served_is_away(s->disks, path)) {
         /* A file that was fetched to this place is still offered. */
         if (file == NULL || row->is_original) {
-            (void)location_row_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+            (void)path_mark_away(s->core, row, PLACE_UNMOUNTED, NULL);
         }
         return;
     }
@@ -390,7 +392,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
         } else {
             mirror_work_release(s, path);
         }
-        location_row_set_back(s->core, row);
+        path_mark_back(s->core, row);
     } else {
         serve_renames_note(s, row, path);
         share(s, file, row);

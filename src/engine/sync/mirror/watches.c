@@ -17,6 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/share.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrornews.h"
@@ -506,7 +507,7 @@ static void on_timer(void *arg)
     }
     row = watches_row_mark(w);
     if (w->is_empty && row != NULL && row->is_withdrawn) {
-        transfer_pool_forget(w->core, row, 0);
+        local_copies_forget(w->core, row, 0);
         retry(w);
         return;
     }

@@ -151,6 +151,13 @@ static inline const char *obstacle_word(enum obstacle kind,
                                   : obstacle_type(kind)->word;
 }
 
+/* What a download that has not begun waits for. Its request keeps this, and its
+ * row points to it. */
+struct request_wait {
+    enum obstacle cause; /* OBSTACLE_NONE: only for its turn */
+    char *detail;        /* the message of OBSTACLE_FAILED, or NULL */
+};
+
 /* The displayed state of a local copy or of a waiting download. */
 struct copy_description {
     enum transfer_state state;

@@ -188,7 +188,7 @@ const struct index_row *continuation_held(struct core *c, const char *group,
 
     while (!f->is_orphan && !is_mine(c, f) &&
            (row = index_named(c->index, f->name, row)) != NULL) {
-        if (row->order == NULL && !row->is_original &&
+        if (row->pending == NULL && !row->is_original &&
             strcmp(row->by, f->by) != 0 && strcmp(row->group, group) == 0 &&
             continuation_find(c, group, row->by, row->name) == f) {
             break;

@@ -18,12 +18,8 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/path_check/path_probe.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/path_check/replaced.h"
 #include "engine/sync/path_check/scrub.h"
-#include "engine/sync/location/active_copy.h"
-#include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -101,12 +97,10 @@ struct sweep_waiter {
 
 struct path_monitor {
     struct scrub *scrub;
-    struct active_copy *standby;
     struct replaced *replaced;
     struct core *core;
     struct mounts_watch *mounts;
-    void (*on_mounts)(void *arg);
-    void *arg;
+    const struct path_events *events;
     LIST_HEAD(, sweep_waiter) waits;
 
     /* The running sweep, and the one that has been requested. */
@@ -203,7 +197,7 @@ static bool is_swept(struct path_monitor *p, const struct index_row *row)
     /* Polling of secondary copies ends once the backoff is at its limit: a
      * backup disk is absent most of the time, and returns with a mount
      * event. */
-    if (row->order != NULL ||
+    if (row->pending != NULL ||
         (p->now.kind == SWEEP_SAMPLE && row->role == INDEX_FURTHER &&
          p->poll_ms == POLL_MAX_MS)) {
         return false;
@@ -332,7 +326,7 @@ static void apply(struct path_monitor *p, const struct path_probe *probe)
     if (probe->is_deleted && row->role == INDEX_FURTHER &&
         row->state != INDEX_INCOMPLETE &&
         row->finished < clock_wall() - DELETED_S) {
-        transfer_pool_forget(p->core, row, 0);
+        p->events->on_deleted(p->core, row);
         return;
     }
     if (probe->facts.presence == PRESENCE_FOUND) {
@@ -354,8 +348,8 @@ static void apply(struct path_monitor *p, const struct path_probe *probe)
         /* Opening the transfer checks each file. */
         transfer_when_open(p->core, row, NULL, NULL);
     }
-    if (!was_seen && row->was_here && index_count_further(p->core->index) > 0) {
-        location_row_join(p->core, row);
+    if (!was_seen && row->was_here) {
+        p->events->on_found(p->core, row);
     }
 }
 
@@ -579,9 +573,7 @@ static void on_mount(void *arg, const char *point)
         free(map_put_text(p->next.points, point, mem_strdup(point)));
     }
     ask_sweep(p, SWEEP_MOUNT, 0);
-    if (p->on_mounts != NULL) {
-        p->on_mounts(p->arg);
-    }
+    p->events->on_mounts(p->core);
 }
 
 /* ---- Rows that are away -------------------------------------------------- */
@@ -679,13 +671,6 @@ bool path_monitor_is_judging(struct core *c)
 
 /* ---- Life ---------------------------------------------------------------- */
 
-void path_monitor_note_listing(struct core *c, const char *name)
-{
-    if (c->monitor != NULL) {
-        active_copy_note(c->monitor->standby, name);
-    }
-}
-
 void path_monitor_refresh(struct core *c)
 {
     struct path_monitor *p = c->monitor;
@@ -696,24 +681,16 @@ void path_monitor_refresh(struct core *c)
     ask_sweep(p, SWEEP_MOUNT, 0);
 }
 
-void path_monitor_observe(struct core *c, void (*cb)(void *arg), void *arg)
-{
-    c->monitor->on_mounts = cb;
-    c->monitor->arg = arg;
-}
-
-struct path_monitor *path_monitor_open(struct core *c, unsigned check_days)
+struct path_monitor *path_monitor_open(struct core *c, unsigned check_days,
+                                       const struct path_events *events)
 {
     struct path_monitor *p = mem_calloc(1, sizeof *p);
-    struct index_row *row;
-    size_t cursor = 0;
 
     c->monitor = p;
     path_look_open(c);
     p->core = c;
-    transfer_update_open(c);
+    p->events = events;
     p->scrub = scrub_open(c, check_days);
-    p->standby = active_copy_open(c);
     p->replaced = replaced_open(c);
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);
@@ -721,12 +698,6 @@ struct path_monitor *path_monitor_open(struct core *c, unsigned check_days)
     p->round = timer_new(c->loop, on_round, p);
     p->tell = timer_new(c->loop, on_tell, p);
     index_observe_copies(c->index, on_row, p);
-    while (index_count_further(c->index) > 0 &&
-           (row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
-        if (row->role == INDEX_FURTHER) {
-            location_row_join(c, row); /* before the first command */
-        }
-    }
     ask_sweep(p, SWEEP_ALL,
               index_count(c->index, NULL) > SWEEP_ROWS ? SWEEP_START_MS : 0);
     return p;
@@ -741,7 +712,6 @@ void path_monitor_close(struct path_monitor *p)
     end_waits(p);
     index_unobserve(p->core->index, p);
     scrub_close(p->scrub);
-    active_copy_close(p->standby);
     replaced_close(p->replaced);
     mounts_watch_free(p->mounts);
     timer_free(p->step);

@@ -17,27 +17,31 @@
 #include <stddef.h>
 
 struct core;
+struct index_row;
 struct map;
 struct path_monitor;
+
+/* What the monitor tells the owner of the copies. Both calls may free `row`. */
+struct path_events {
+    /* A file system was mounted or unmounted. */
+    void (*on_mounts)(struct core *c);
+    /* A secondary copy is seen to be deleted, long after its download. */
+    void (*on_deleted)(struct core *c, struct index_row *row);
+    /* A copy is seen at its path for the first time in this run. */
+    void (*on_found)(struct core *c, struct index_row *row);
+};
 
 /* Open it after the rows are loaded, and close it after the disk port and the
  * transfers. */
 struct path_monitor *path_monitor_open(struct core *c,
-                                       unsigned check_days /* scrub.h */);
+                                       unsigned check_days /* scrub.h */,
+                                       const struct path_events *events);
 void path_monitor_close(struct path_monitor *p); /* NULL is allowed */
-
-/* Call `cb` whenever a file system is mounted or unmounted. There is only one
- * observer. */
-void path_monitor_observe(struct core *c, void (*cb)(void *arg), void *arg);
 
 /* Returns the original folders without `share --watch` that the periodic check
  * has visited since the last call, or NULL. The result is a set of their `copy`
  * keys, which the caller frees. That check does not detect new files. */
 struct map *path_monitor_take_unwatched(struct core *c);
-
-/* The group's file list has changed for an item called `name` (see
- * active_copy.h). */
-void path_monitor_note_listing(struct core *c, const char *name);
 
 /* Start a check of the rows that are away, and of one row in each directory. */
 void path_monitor_refresh(struct core *c);

@@ -16,10 +16,11 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/storage.h"
-#include "engine/sync/location/location_row.h"
 #include "engine/sync/path_check/path_directory.h"
+#include "engine/sync/path_check/path_mark.h"
 #include "engine/sync/path_check/path_root.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
@@ -38,7 +39,7 @@ void path_probe_init(struct path_probe *p, const struct index_row *row)
     *p =
         (struct path_probe){.directory = mem_strdup(row->directory),
                             .name = mem_strdup(row->file_name),
-                            .hashed = location_row_stamp(row),
+                            .hashed = itemrow_stamp(row),
                             .is_directory = row->is_directory,
                             .facts.arrival_ns = path_directory_arrival_ns(row)};
     if (row->state == INDEX_INCOMPLETE) {
@@ -207,13 +208,13 @@ bool path_probe_apply(const struct path_probe *p, struct core *c)
         return true; /* the transfer has opened the files since the probe */
     }
     if (p->facts.presence != PRESENCE_FOUND) {
-        return location_row_set_away(
-            c, row,
-            p->verdict == PATH_DISK_ABSENT ? PLACE_UNMOUNTED : PLACE_MISSING,
-            p->why);
+        return path_mark_away(c, row,
+                              p->verdict == PATH_DISK_ABSENT ? PLACE_UNMOUNTED
+                                                             : PLACE_MISSING,
+                              p->why);
     }
     if (!p->facts.has_changed) {
-        location_row_set_back(c, row);
+        path_mark_back(c, row);
     } else if (row->is_served && !p->looks_inside) {
         return true;
     } else if (row->transfer == NULL) {

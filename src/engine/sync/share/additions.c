@@ -35,7 +35,7 @@
 
 bool additions_are_possible(const struct core *c, const struct index_row *copy)
 {
-    return copy->is_directory && copy->order == NULL &&
+    return copy->is_directory && copy->pending == NULL &&
            profile_user(c->profile) != NULL &&
            !text_equal(copy->by, profile_user_id(c->profile));
 }

@@ -38,7 +38,7 @@ struct item_layout *sharing_layout(const struct sharecmd *s)
 
 bool sharing_is_download(const struct index_row *row)
 {
-    return !row->is_original && row->order == NULL &&
+    return !row->is_original && row->pending == NULL &&
            (row->is_directory || row->state != INDEX_DAMAGED);
 }
 

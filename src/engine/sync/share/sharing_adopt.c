@@ -15,8 +15,9 @@
 #include "engine/local/rules/rules.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/update/plan.h"
-#include "engine/sync/location/location_row.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_ignore.h"
@@ -170,7 +171,7 @@ static void tell_links(const struct sharecmd *s, const struct transfer *t)
 static bool is_same_file(const struct index_row *row,
                          const struct storage_stamp *stamp)
 {
-    struct storage_stamp hashed = location_row_stamp(row);
+    struct storage_stamp hashed = itemrow_stamp(row);
 
     return storage_stamp_equal(&hashed, stamp);
 }
@@ -242,10 +243,10 @@ static bool has_same_content(const struct sharecmd *s,
 static bool move_here(const struct sharecmd *s, struct index_row *row)
 {
     struct item_layout *layout = sharing_layout(s);
-    const bool is_moved = location_row_move(
+    const bool is_moved = local_copies_move(
         s->core, row,
-        &(struct location_row_files){s->directory, s->name, s->stamps, s->good,
-                                     layout, s->resumes});
+        &(struct copy_location){s->directory, s->name, s->stamps, s->good,
+                                layout, s->resumes});
 
     layout_unref(layout);
     return is_moved;
@@ -331,7 +332,7 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
         wait_for(s, &row);
         return false;
     }
-    if (!location_row_clear(s->core, l, s->directory, s->name)) {
+    if (!local_copies_clear_path(s->core, l, s->directory, s->name)) {
         wait_for(s, index_copy_at(s->core->index, l, s->directory, s->name));
         return false;
     }
@@ -394,8 +395,8 @@ static void add_item(struct sharecmd *s)
     if (r->manifest->has_base && !s->is_served) {
         plan_save_done(profile_db(s->core->profile), r, NULL);
     }
-    transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
-                   s->on_end == NULL ? s->request : 0);
+    local_copies_add_original(s->core, r, s->leaves_path,
+                              s->on_end == NULL ? s->request : 0);
     mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */
     t = transfer_live(s->core, r->manifest->hash);
     if (s->is_served) {
@@ -482,7 +483,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         sharing_retire(s);
     }
     if (s->on_end != NULL) {
-        location_row_set_served(row, s->is_served);
+        local_copies_set_served(row, s->is_served);
         sharing_end(s, 0, NULL);
     } else if (t == NULL) {
         sharing_end(s, P2P_ECANCELED, _("canceled"));
@@ -531,13 +532,13 @@ static void move_item(struct sharecmd *s, struct index_row *row)
     }
     if ((s->model != NULL && s->has_layout) || row->state == INDEX_INCOMPLETE) {
         wait_for(s, row);
-        transfer_pool_forget(s->core, row, 0);
+        local_copies_forget(s->core, row, 0);
     } else if (read_first(s, row, on_read)) {
         return;
     } else if (move_here(s, row)) {
         keep_item(s, row);
     } else if (row->transfer == NULL) { /* its record is unreadable */
-        transfer_pool_forget(s->core, row, 0);
+        local_copies_forget(s->core, row, 0);
         add_item(s);
     } else {
         wait_for(s, row);
@@ -613,7 +614,7 @@ void sharing_adopt(struct sharecmd *s)
     } else if (transfer_is_going(row->transfer)) {
         wait_for(s, row);
     } else if (copy_is_unreadable(row)) {
-        transfer_pool_forget(s->core, row, 0);
+        local_copies_forget(s->core, row, 0);
         add_item(s);
     } else if (row->state == INDEX_INCOMPLETE ||
                !is_same_place(s, row->directory, row->file_name)) {

@@ -478,7 +478,7 @@ static bool has_twin(const struct sharecmd *s)
     free(words);
     return row != NULL && row != index_listed(s->core->index, &s->listing) &&
            (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
-                      : row->order == NULL && !row->is_withdrawn &&
+                      : row->pending == NULL && !row->is_withdrawn &&
                             !copy_is_unreadable(row));
 }
 

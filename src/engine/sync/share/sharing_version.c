@@ -21,6 +21,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/local/update/merged_additions.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -111,7 +112,7 @@ bool sharing_is_orphan(struct core *c, const char *group,
 static bool is_orphan_at(struct core *c, const struct index_row *row,
                          const char *group, const char *path)
 {
-    return row->order == NULL && strcmp(row->group, group) == 0 &&
+    return row->pending == NULL && strcmp(row->group, group) == 0 &&
            lies_at(row, path) && sharing_is_of_group(c, row) &&
            continuation_is_gone(c, group, row->by);
 }
@@ -562,7 +563,7 @@ struct index_row *sharing_find_later(const struct sharecmd *s)
 static bool is_overwritten(const struct core *c, const struct index_row *row,
                            const struct index_row *shared)
 {
-    if (row->order != NULL ||
+    if (row->pending != NULL ||
         memcmp(row->copy, shared->copy, INDEX_HASH) != 0) {
         return false;
     }
@@ -580,7 +581,7 @@ static void forget_row(struct core *c, struct index_row *row,
         item_forget(profile_db(c->profile), row->key);
     }
     transfer_pass_waiters(row->transfer, shared->transfer);
-    transfer_pool_forget(c, row, 0);
+    local_copies_forget(c, row, 0);
 }
 
 /* Forget the rows that `shared` replaces. `s` is the share that made it, or

@@ -13,6 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -141,7 +142,7 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
 
 static bool is_held(const struct index_row *row)
 {
-    return row != NULL && row->order == NULL && !row->is_away &&
+    return row != NULL && row->pending == NULL && !row->is_away &&
            !copy_is_unreadable(row) && !transfer_is_going(row->transfer);
 }
 
@@ -282,7 +283,7 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         /* We have missed the notice. */
         if (f == NULL &&
             (!row->is_original || original_newer(c, row) != NULL)) {
-            transfer_unpublished(c, hash, NULL, true);
+            local_copies_retire(c, hash, NULL, true);
         }
         return false;
     }

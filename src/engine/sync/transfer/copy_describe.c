@@ -6,17 +6,28 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/session.h"
+#include "engine/core/session/session_internal.h"
+#include "engine/core/session/tracker_offline_text.h"
+#include "engine/core/session/uplink.h"
+#include "engine/core/session/uplink_internal.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/route.h"
-#include "engine/local/index/index.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/store/place.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_why.h"
+#include "msgq/rows.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* The state of a local copy for which no transfer is running. */
 struct idle_state {
@@ -107,11 +118,65 @@ static struct idle_state judge_idle(struct core *c, const struct index_row *row)
     return idle;
 }
 
+/* ---- A download that has not begun -------------------------------------- */
+
+static enum obstacle pending_obstacle(const struct index_row *row)
+{
+    if (row->is_paused) {
+        return OBSTACLE_PAUSED;
+    }
+    return row->pending->cause != OBSTACLE_NONE ? row->pending->cause
+                                                : OBSTACLE_QUEUE;
+}
+
+char *copy_describe_tracker_wait(struct core *c, const char *group,
+                                 const char *why)
+{
+    const struct session *s = c->session;
+    struct route r = route_of(c, group);
+    char *advice = NULL, *text;
+
+    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
+            advice = tracker_offline_advice(u);
+        }
+    }
+    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
+                        "or a member who has the file can be reached%s%s"),
+                      why, advice != NULL ? ". " : "",
+                      advice != NULL ? advice : "");
+    free(advice);
+    return text;
+}
+
+/* The caller frees the result. */
+static char *explain_pending(struct core *c, const struct index_row *row)
+{
+    const enum obstacle obstacle = pending_obstacle(row);
+    const char *group = row->group[0] != '\0' ? row->group : NULL;
+
+    if (obstacle == OBSTACLE_FAILED) {
+        return mem_strdup(row->pending->detail);
+    }
+    if (obstacle != OBSTACLE_NO_TRACKER) {
+        return mem_strdup(_(obstacle_type(obstacle)->unbegun_sentence));
+    }
+    if (route_is_connecting(c, group)) {
+        return mem_strdup(_("connecting to the tracker"));
+    }
+    return copy_describe_tracker_wait(c, group, route_absence(c, group));
+}
+
+/* ---- Any row ------------------------------------------------------------ */
+
 enum transfer_state copy_state(struct core *c, const struct index_row *row)
 {
     const struct transfer *t = copy_shown_transfer(row);
 
-    if (row->order != NULL) {
+    if (row->pending != NULL) {
         return obstacle_type(copy_obstacle(c, row))->unbegun_state;
     }
     return t != NULL ? transfer_state(t) : judge_row(c, row).state;
@@ -129,8 +194,8 @@ enum obstacle copy_obstacle(struct core *c, const struct index_row *row)
 {
     const struct transfer *t = copy_shown_transfer(row);
 
-    if (row->order != NULL) {
-        return c->pending->describe(row->order, NULL);
+    if (row->pending != NULL) {
+        return pending_obstacle(row);
     }
     return t != NULL ? transfer_why_obstacle(t) : judge_idle(c, row).obstacle;
 }
@@ -173,8 +238,9 @@ struct copy_description copy_describe(struct core *c,
     const struct transfer *t = copy_shown_transfer(row);
     struct copy_description d = {.size = row->chosen_size, .have = row->have};
 
-    if (row->order != NULL) {
-        d.obstacle = c->pending->describe(row->order, &d.reason);
+    if (row->pending != NULL) {
+        d.obstacle = pending_obstacle(row);
+        d.reason = explain_pending(c, row);
         d.state = obstacle_type(d.obstacle)->unbegun_state;
     } else if (t != NULL) {
         d = transfer_describe(t);

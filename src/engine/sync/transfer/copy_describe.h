@@ -35,4 +35,9 @@ bool copy_is_unreadable(const struct index_row *row);
  * opened, its row knows more than its transfer. */
 const struct transfer *copy_shown_transfer(const struct index_row *row);
 
+/* The message for a download that waits for the tracker of `group`, which may
+ * be NULL: `why`, and what happens next. The caller frees it. */
+char *copy_describe_tracker_wait(struct core *c, const char *group,
+                                 const char *why);
+
 #endif /* P2P_ENGINE_COPY_DESCRIBE_H */

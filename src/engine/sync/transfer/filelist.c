@@ -780,8 +780,8 @@ static void fill_row(const struct group_list *list,
     }
     if (catalog_is_older(s->catalog, &l)) {
         row->state = TRANSFER_OLDER;
-    } else if (s->core->pending != NULL) {
-        s->core->pending->note_file(s->core, s->group, f, row);
+    } else if (s->core->fill_update != NULL) {
+        s->core->fill_update(s->core, f, row);
     }
 }
 

@@ -26,12 +26,14 @@
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_events.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_stall.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/conn.h"
@@ -129,7 +131,7 @@ static void on_piece(void *arg, uint32_t piece)
     }
     core_stir(t->core);
     transfer_queue_note(t);
-    transfer_missing_watch(t);
+    transfer_stall_watch(t);
     if (t->report == NULL) {
         t->report = timer_new(t->core->loop, on_report_due, t);
     }
@@ -200,7 +202,7 @@ static void on_parked(void *arg, int code, const char *why)
     }
     if (code == 0) {
         transfer_move(t, STAGE_LOADING, NULL);
-        transfer_missing_watch(t);
+        transfer_stall_watch(t);
         core_notice(t->core, NOTICE_INFO, t->record->group, t->record->name,
                     _("%s is resumed"), t->record->name);
         return;
@@ -326,7 +328,7 @@ static void load(struct transfer *t)
     server_expect(t->core->server, t->hash, setup.membership);
     transfer_move(t, STAGE_LOADING, NULL);
     transfer_queue_enter(t);
-    transfer_missing_watch(t);
+    transfer_stall_watch(t);
     transfer_announce(t, "started");
 }
 
@@ -527,27 +529,24 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
     transfer_unavailable_mark(t, result->place, code, why);
     store_changes(t);
     transfer_touch(t);
-    transfer_secondary_assign(
-        t->core, (struct role_change){t->row->name, t->row, false, 0});
+    transfer_tell_failed(t);
 }
 
-/* A copy has one row from now on. */
-static void forget_earlier(struct transfer *t)
+static void tell_opened(struct transfer *t, const struct filejob_opened *result)
 {
-    struct core *c = t->core;
-    struct index_row *row = NULL;
+    const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
+    struct transfer_opening opening = {.row = t->row,
+                                       .origin = t->origin,
+                                       .claim = t->record->claim,
+                                       .request = w != NULL ? w->request : 0};
 
-    /* Sharing ends its own earlier versions, and passes their waiters on. */
-    while (t->origin != FILEJOB_DISK &&
-           !(t->origin == FILEJOB_SHARE &&
-             text_equal(t->row->by, profile_user_id(c->profile))) &&
-           (row = index_named_copy(c->index, t->row->name, row)) != NULL) {
-        if (row != t->row && row->order == NULL &&
-            memcmp(row->copy, t->row->copy, INDEX_HASH) == 0 &&
-            !transfer_is_going(row->transfer)) {
-            c->pool->forget(c, row, 0);
-            row = NULL;
-        }
+    if (result->record != NULL) {
+        opening.missing = result->wish->others;
+        opening.missing_count = result->wish->other_count;
+        opening.has_moved = result->wish->has_moved;
+    }
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_opened(t->core, &opening);
     }
 }
 
@@ -582,8 +581,10 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_served);
     transfer_choice_opened(t, result);
-    forget_earlier(t);
-    transfer_secondary_opened(t, result->record != NULL);
+    tell_opened(t, result);
+    if (result->record != NULL) {
+        transfer_secondary_opened(t);
+    }
     if (transfer_is_going(t)) {
         transfer_touch(t);
         return;
@@ -618,65 +619,57 @@ static void on_opened(void *arg, const struct filejob_opened *result)
     transfer_tell_opened(waiters);
 }
 
-static void enter_index(struct transfer *t)
-{
-    struct index *x = t->core->index;
-    struct index_row row;
-
-    t->row = index_find(x, (struct index_key[]){item_key(t->record)});
-    t->is_waking = t->origin == FILEJOB_DISK && t->row != NULL;
-    t->core->pool->waking += t->is_waking;
-    if (!t->is_waking) {
-        itemrow_of(t->record, &row);
-        if (t->core->pending != NULL) {
-            t->core->pending->note_copy(t->core, &row);
-        }
-        t->row = index_put(x, &row);
-    } else if (!t->record->complete) { /* item_load() may have paused it */
-        t->row->is_paused |= t->record->is_paused;
-    }
-    t->is_served = t->row->is_served;
-    t->given_before = t->row->given;
-    t->used_ms = loop_now_ms(t->core->loop);
-    index_set_transfer(x, t->row, t);
-}
-
-static struct transfer *transfer_new(struct core *c, struct item_record *r,
+static struct transfer *transfer_new(struct core *c, struct index_row *row,
+                                     struct item_record *r,
                                      enum filejob_origin origin)
 {
     struct transfer *t = mem_calloc(1, sizeof *t);
 
     t->core = c;
+    t->row = row;
     t->record = r;
     t->origin = origin;
-    r->is_original = r->is_original || origin == FILEJOB_SHARE;
-    if (origin != FILEJOB_DISK) {
-        item_set_key(r);
-    }
     memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
     hex_encode(t->hash, MANIFEST_HASH, t->hex);
     transfer_stage_init(t);
     transfer_receipt_open(t);
-    enter_index(t);
+    t->is_served = row->is_served;
+    t->given_before = row->given;
+    t->used_ms = loop_now_ms(c->loop);
     return t;
 }
 
-void transfer_adopt(struct core *c, struct item_record *r,
-                    enum filejob_origin origin, const char *leaves_path,
-                    uint64_t request)
+void transfer_wake(struct core *c, struct index_row *row, struct item_record *r)
 {
-    struct transfer *t = transfer_new(c, r, origin);
+    struct transfer *t = transfer_new(c, row, r, FILEJOB_DISK);
 
+    t->is_waking = true;
+    c->pool->waking++;
+    if (!r->complete) { /* item_load() may have paused it */
+        row->is_paused |= r->is_paused;
+    }
+    index_set_transfer(c->index, row, t);
+    open_files(t, FILEJOB_DISK, NULL);
+}
+
+void transfer_adopt(struct core *c, struct index_row *row,
+                    struct item_record *r, enum filejob_origin origin,
+                    const char *leaves_path, uint64_t request)
+{
+    struct transfer *t = transfer_new(c, row, r, origin);
+
+    index_set_transfer(c->index, row, t);
     transfer_answer_later(t, request, &(struct transfer_ask){0});
     open_files(t, origin, leaves_path);
 }
 
-struct index_key transfer_download(struct core *c, struct item_record *r,
-                                   struct open_request *o, uint64_t request)
+void transfer_download(struct core *c, struct index_row *row,
+                       struct item_record *r, struct transfer_ask ask,
+                       uint64_t request)
 {
-    struct transfer *t = transfer_new(c, r, FILEJOB_DOWNLOAD);
-    struct transfer_ask ask = {.order = o};
+    struct transfer *t = transfer_new(c, row, r, FILEJOB_DOWNLOAD);
 
+    index_set_transfer(c->index, row, t);
     if (r->mode == ITEM_FETCH) {
         ask.files = bitfield_new((uint32_t)r->manifest->file_count);
         bitfield_set_all(ask.files);
@@ -684,5 +677,4 @@ struct index_key transfer_download(struct core *c, struct item_record *r,
     transfer_answer_later(t, request, &ask);
     bitfield_free(ask.files);
     open_files(t, FILEJOB_DOWNLOAD, NULL);
-    return t->row->key;
 }

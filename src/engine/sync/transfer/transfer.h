@@ -19,32 +19,35 @@
 
 #include "engine/local/index/indexrow.h"
 #include "engine/local/store/filejob.h"
+#include "engine/sync/transfer/transfer_ask.h"
 #include "msgq/rows.h"
 
 struct core;
 struct endpoint;
 struct err;
 struct transfer;
-struct transfer_ask;
 struct index_row;
 struct item_record;
 struct listing;
 struct membership;
-struct open_request;
 struct conn;
 struct server_item_stats;
 struct event_pieces;
 
-/* Take over `r` (with its manifest) and start. `leaves_path` (FILEJOB_SHARE
- * only, may be NULL) is a file that becomes the item's leaves. `request` (0:
- * none) is answered when the item is shared, or complete, or failed. */
-void transfer_adopt(struct core *c, struct item_record *r,
-                    enum filejob_origin origin, const char *leaves_path,
-                    uint64_t request);
-
-/* The same for a new download, which `o` waits for. */
-struct index_key transfer_download(struct core *c, struct item_record *r,
-                                   struct open_request *o, uint64_t request);
+/* Take over `r` (with its manifest) for the new `row`, and start. `leaves_path`
+ * (FILEJOB_SHARE only, may be NULL) is a file that becomes the item's leaves.
+ * `request` (0: none) is answered when the item is shared, or complete, or
+ * failed. */
+void transfer_adopt(struct core *c, struct index_row *row,
+                    struct item_record *r, enum filejob_origin origin,
+                    const char *leaves_path, uint64_t request);
+/* The same for a new download. Of `ask`, only its callback and --only count. */
+void transfer_download(struct core *c, struct index_row *row,
+                       struct item_record *r, struct transfer_ask ask,
+                       uint64_t request);
+/* The same for an idle row, whose stored record `r` is. */
+void transfer_wake(struct core *c, struct index_row *row,
+                   struct item_record *r);
 
 /* transfer_of() the row of this listing, or of transfer_row_named(). */
 struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
@@ -93,6 +96,9 @@ void transfer_refuse_unshared(struct transfer *t);
 void transfer_find_sources(struct transfer *t);
 void transfer_verify(struct transfer *t, uint64_t request);
 void transfer_remove(struct transfer *t, uint64_t request);
+/* Remove a download that was never complete. Its finished files get their final
+ * names, and the rest is deleted. */
+void transfer_discard(struct transfer *t);
 
 /* Before the removal of a replaced version: those who wait for it to be shared
  * get the answer of `next`, if that is. Either may be NULL. */
@@ -132,8 +138,6 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
                        struct conn *parcel, const uint8_t handshake[68]);
 void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
                               const char *why);
-void transfer_unpublished(struct core *c, const uint8_t hash[32],
-                          const char *by, bool is_replaced);
 /* Stop all of a group (NULL: of every group); `why` is shown and answered. */
 void transfer_enter_group(struct core *c, const char *group);
 void transfer_leave_group(struct core *c, const char *group, const char *why);

@@ -4,11 +4,12 @@
 #ifndef P2P_ENGINE_TRANSFER_ASK_H
 #define P2P_ENGINE_TRANSFER_ASK_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct bitfield;
 struct core;
-struct open_request;
+struct index_row;
 struct transfer;
 
 /* The event that a command waits for. A repair passes through all goals but the
@@ -31,10 +32,16 @@ typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
 typedef void (*transfer_repair_fn)(struct core *c, const uint8_t hash[32],
                                    uint64_t request);
 
+/* A download's wait at `row` has ended with `code`. Returns true to take its
+ * command back, which the transfer then does not answer. */
+typedef bool transfer_end_cb(void *owner, const struct index_row *row, int code,
+                             const char *why);
+
 struct transfer_ask {
-    /* A pending download that waits together with the command, or without one;
-     * or NULL. */
-    struct open_request *order;
+    /* For a download, which may have no command; otherwise all NULL. */
+    transfer_end_cb *on_end;
+    void *owner;
+    const char *only; /* the lines of its --only, or NULL */
     /* The files that are wanted. NULL: the current selection, even if files in
      * it were changed locally. */
     struct bitfield *files;

@@ -230,7 +230,7 @@ static struct index_row *find_previous(const struct transfer *t)
     do {
         row = index_named_copy(t->core->index, t->row->name, row);
     } while (row != NULL &&
-             (!is_of_item(row, t) || row->order != NULL ||
+             (!is_of_item(row, t) || row->pending != NULL ||
               !index_is_at(row, t->row->directory, t->row->file_name) ||
               (row->is_original && !t->record->is_original)));
     return row;
@@ -294,8 +294,6 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
-    struct core *c = t->core;
-
     if (t->record->manifest->is_directory) {
         t->sum = choice_tally_new();
     }
@@ -304,26 +302,6 @@ void transfer_choice_opened(struct transfer *t,
     }
     t->is_update = storage_is_update(result->storage);
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));
-
-    for (size_t i = 0; i < result->wish->other_count; i++) {
-        struct index_row *row = index_find(c->index, &result->wish->others[i]);
-        const struct index_row *twin = index_get(c->index, t->hash);
-        bool is_vacant;
-
-        if (row == NULL || !is_of_item(row, t)) {
-            continue;
-        }
-        is_vacant = t->record->claim == ITEM_CLAIM_VACANT &&
-                    row->role == INDEX_MAIN && (twin == NULL || twin == row);
-        if (is_vacant) {
-            t->record->claim = ITEM_CLAIM_ALWAYS;
-        }
-        if (result->wish->has_moved &&
-            (row->role == INDEX_FURTHER || t->row->role == INDEX_MAIN ||
-             is_vacant)) {
-            c->pool->forget(c, row, 0);
-        }
-    }
 }
 
 static void tell_further(const struct transfer *t)

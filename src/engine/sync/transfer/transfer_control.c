@@ -362,69 +362,6 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
     core_stir(c);
 }
 
-/* Whether an `unpublish` command is running on this computer. The tracker's
- * notice of the withdrawal may arrive before its reply to that command. */
-static bool is_withdrawing(const struct core *c)
-{
-    const struct task *t = NULL;
-
-    do {
-        t = tasks_next(c, NULL, t);
-    } while (t != NULL &&
-             (t->command == NULL || t->command->kind != COMMAND_UNPUBLISH));
-    return t != NULL;
-}
-
-/* Tell the user of a withdrawal, unless the reply to their own `unpublish` on
- * this computer says so. */
-static void tell_withdrawn(struct core *c, const struct index_row *row,
-                           const char *by)
-{
-    if (!text_equal(by, profile_user(c->profile))) {
-        core_notice(c, NOTICE_INFO, row->group, row->name,
-                    _("%s was withdrawn from %s by %s, says the tracker; your "
-                      "copy stays on disk"),
-                    row->name, row->group, by);
-    } else if (!is_withdrawing(c)) {
-        core_notice(c, NOTICE_INFO, row->group, row->name,
-                    _("%s was withdrawn from %s; your copy stays on disk"),
-                    row->name, row->group);
-    }
-}
-
-void transfer_unpublished(struct core *c, const uint8_t hash[32],
-                          const char *by, bool is_replaced)
-{
-    struct index_row *row = NULL;
-
-    while ((row = index_with_hash(c->index, hash, row)) != NULL) {
-        if (row->role == INDEX_FURTHER) {
-            index_changed(c->index, row); /* active_copy.c chooses again */
-        }
-    }
-    row = index_get(c->index, hash);
-    if (row == NULL || row->wish != INDEX_THIS_VERSION ||
-        transfer_is_going(row->transfer)) {
-        return;
-    }
-    /* A watch that withdraws its additions posts a notice of its own. */
-    if (!is_replaced && !(additions_is_row(row) && row->is_watched &&
-                          text_equal(by, row->publisher))) {
-        tell_withdrawn(c, row, by);
-    }
-    if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
-        (!is_replaced || row->is_served)) {
-        provenance_note_original(profile_db(c->profile), row);
-        /* With this flag set, the status list keeps a note after the row is
-         * removed. */
-        row->is_taken_down =
-            !row->is_served && !additions_is_row(row) && !is_withdrawing(c);
-        transfer_pool_forget(c, row, 0);
-    } else {
-        transfer_update_retire(c, row, is_replaced);
-    }
-}
-
 void transfer_enter_group(struct core *c, const char *group)
 {
     struct transfer *t;

@@ -27,14 +27,6 @@ void transfer_announce(struct transfer *t, const char *event);
  * previous version (its base) may get its row back. */
 void transfer_give_up(struct transfer *t);
 
-/* Remove a download that was never complete. Its finished files get their final
- * names, and the rest is deleted. */
-void transfer_discard(struct transfer *t);
-
-/* Remove `row` from the index. With `was_update`, the version that the update
- * started from may get a row again. */
-void transfer_unlist(struct core *c, struct index_row *row, bool was_update);
-
 /* Free the transfer, but leave its row in the index. No job may hold it, unless
  * the engine is stopping. To end a transfer that may be busy, move it to
  * STAGE_REMOVING. */

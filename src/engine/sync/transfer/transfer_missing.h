@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_missing: reports the files of a copy that are missing or changed,
- * and handles a download that stalls.
- *
- * When a folder's download has found no seeder for some seconds, its complete
- * files get their final names, and it goes on waiting for the rest. A stalled
- * download of a version that has been replaced is halted instead.
+/* transfer_missing: reports the files of a copy that are missing or changed.
  */
 #ifndef P2P_ENGINE_TRANSFER_MISSING_H
 #define P2P_ENGINE_TRANSFER_MISSING_H
@@ -18,10 +13,6 @@ enum {
     MISSING_IN_SENTENCE = 3, /* most names in a message */
     MISSING_IN_LIST = 1000,  /* most files listed for a folder */
 };
-
-/* Restart the stall detection. Call it when a download starts or gets a
- * piece. */
-void transfer_missing_watch(struct transfer *t);
 
 /* The wanted files of a folder that lack a piece: one per line up to
  * MISSING_IN_LIST, or as "a, b, c and 5 more" with at most `most` names. The

@@ -91,7 +91,7 @@ static void wake(struct core *c, struct index_row *row)
     int rv = load(c, row, &r, &e);
 
     if (rv == 0) {
-        transfer_adopt(c, r, FILEJOB_DISK, NULL, 0);
+        transfer_wake(c, row, r);
         return;
     }
     if (rv == P2P_EIO) {
@@ -113,7 +113,7 @@ static void wake(struct core *c, struct index_row *row)
 
 struct transfer *transfer_of(struct core *c, struct index_row *row)
 {
-    if (row == NULL || row->order != NULL) {
+    if (row == NULL || row->pending != NULL) {
         return NULL;
     }
     if (row->transfer != NULL) {
@@ -165,7 +165,7 @@ static void read_done(void *arg)
 
     if (j->record != NULL && row != NULL && row->transfer == NULL &&
         j->drops == c->pool->large_drops) {
-        transfer_adopt(c, j->record, FILEJOB_DISK, NULL, 0);
+        transfer_wake(c, row, j->record);
     } else {
         item_record_free(j->record);
     }
@@ -184,7 +184,7 @@ static void read_done(void *arg)
 
 static bool needs_worker(const struct index_row *row)
 {
-    return row != NULL && row->transfer == NULL && row->order == NULL &&
+    return row != NULL && row->transfer == NULL && row->pending == NULL &&
            is_large(row);
 }
 
@@ -496,20 +496,10 @@ static void on_sweep(void *arg)
     }
 }
 
-void transfer_pool_forget(struct core *c, struct index_row *row,
-                          uint64_t request)
+void transfer_pool_release(struct core *c, struct index_row *row)
 {
-    if (row->transfer != NULL) {
-        transfer_remove(row->transfer, request);
-        return;
-    }
     stop_offering(c, row);
-    item_forget_row(profile_db(c->profile), row->key);
     c->pool->large_drops += is_large(row);
-    transfer_unlist(c, row,
-                    row->state == INDEX_INCOMPLETE && row->role == INDEX_MAIN);
-    core_stir(c);
-    core_reply(c, request, 0, NULL);
 }
 
 /* ---- Groups ------------------------------------------------------------- */
@@ -792,47 +782,17 @@ static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
 
 /* ---- Life --------------------------------------------------------------- */
 
-static void on_row(void *arg, const struct index_row *stored)
+void transfer_pool_report_to(struct core *c,
+                             const struct transfer_events *events)
 {
-    struct core *c = arg;
-
-    index_put(c->index, stored);
+    c->pool->events = events;
 }
 
-/* Give each item one main copy: a kill, or release 0.7, may have left two.
- * Stored rows are read in the order of their keys, so those of one item are
- * adjacent. */
-static void assign_roles(struct core *c)
-{
-    uint8_t last_item[XATTR_TAG_ITEM] = {0};
-    const struct index_row *row;
-    size_t cursor = 0;
-
-    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        const bool has_rival =
-            memcmp(last_item, row->copy, sizeof last_item) == 0 ||
-            index_with_hash(c->index, row->hash, row) != NULL;
-
-        memcpy(last_item, row->copy, sizeof last_item);
-        if (has_rival) {
-            transfer_secondary_assign(c,
-                                      (struct role_change){.name = row->name});
-        }
-    }
-}
-
-void transfer_pool_load(struct core *c)
+void transfer_pool_start(struct core *c)
 {
     struct index_row *row;
-    struct err e = {0};
     size_t cursor = 0;
 
-    index_begin_load(c->index);
-    if (item_each_row(profile_db(c->profile), on_row, c, &e) < 0) {
-        profiledb_report(profile_db(c->profile), "%s", e.text);
-    }
-    index_end_load(c->index);
-    assign_roles(c);
     while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
         if (row->needs_details) {
             (void)transfer_of(c, row);
@@ -887,9 +847,6 @@ void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->reconcile = transfer_reconcile;
-    c->pool->forget = transfer_pool_forget;
-    c->pool->discard = transfer_discard;
-    c->pool->set_running = transfer_pool_set_running;
     c->pool->locks = copylocks_new(c, &lock_ops);
     c->pool->groups = map_new();
     c->pool->verifying = map_new();

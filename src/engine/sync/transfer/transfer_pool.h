@@ -21,15 +21,20 @@ struct index_row;
 struct item_record;
 struct manifest;
 struct transfer;
+struct transfer_events;
 
 /* Create and free c->pool. Closing stores the rows of the idle transfers, and
  * frees all transfers. */
 void transfer_pool_open(struct core *c);
 void transfer_pool_close(struct core *c);
 
-/* Load the profile's rows into the index, start the unfinished items, and offer
- * the complete ones. */
-void transfer_pool_load(struct core *c);
+/* `events` is borrowed. */
+void transfer_pool_report_to(struct core *c,
+                             const struct transfer_events *events);
+
+/* Once the rows are loaded: start the unfinished items, and offer the complete
+ * ones. */
+void transfer_pool_start(struct core *c);
 
 /* The transfer of `row`, created if the item is idle. Its record and manifest
  * are available at once, and its files are opened in the background. For a
@@ -76,10 +81,8 @@ void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg);
  * before it opens more. */
 bool transfer_pool_is_busy(const struct core *c);
 
-/* Like transfer_remove(), which keeps the data, but creates no transfer for an
- * idle item. May free `row`. */
-void transfer_pool_forget(struct core *c, struct index_row *row,
-                          uint64_t request);
+/* Stop offering an idle item whose row is about to be removed. */
+void transfer_pool_release(struct core *c, struct index_row *row);
 
 /* Start offering the idle items of `group` once it is ready, or stop offering
  * them for the reason `why`. NULL means every group. */
@@ -97,7 +100,7 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
 /* Make a copy the active one of its version, or put it on standby; for
- * location/active_copy.c. At most one row of a version is active. */
+ * active_copy.c. At most one row of a version is active. */
 void transfer_pool_activate(struct core *c, struct index_row *row);
 void transfer_pool_deactivate(struct core *c, struct index_row *row);
 

@@ -3,8 +3,6 @@
  * are declared in transfer.h and transfer_internal.h. */
 #include "config.h"
 
-#include "engine/sync/transfer/transfer_remove.h"
-
 #include <assert.h>
 #include <stdlib.h>
 
@@ -20,6 +18,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/trash/trash.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_events.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_stage.h"
@@ -61,17 +60,6 @@ void transfer_drop(struct transfer *t)
     free(t);
 }
 
-void transfer_unlist(struct core *c, struct index_row *row, bool was_update)
-{
-    const struct index_key key = row->key;
-    const enum index_role role = row->role;
-    index_remove(c->index, row);
-    copylocks_wake(c->pool->locks);
-    if (was_update && c->pool->restore != NULL) {
-        c->pool->restore(c, key, role);
-    }
-}
-
 /* Whether it is a new copy whose first opening has failed. Nothing of it is
  * stored, and a record under its key belongs to another row. */
 static bool was_never_stored(const struct transfer *t)
@@ -79,7 +67,7 @@ static bool was_never_stored(const struct transfer *t)
     return t->content == NULL && t->origin != FILEJOB_DISK;
 }
 
-/* Free the transfer and remove its row from the index. */
+/* Free the transfer, and have its row removed. */
 static void transfer_forget(struct transfer *t)
 {
     struct index_row *row = t->row;
@@ -90,7 +78,10 @@ static void transfer_forget(struct transfer *t)
 
     transfer_forget_group_wait(t);
     transfer_drop(t);
-    transfer_unlist(c, row, was_update);
+    index_set_transfer(c->index, row, NULL);
+    if (c->pool->events != NULL) {
+        c->pool->events->on_removed(c, row, was_update);
+    }
 }
 
 /* Say what became of the files that were meant for the trash; free(). */
@@ -244,20 +235,6 @@ static void refuse_removal(struct transfer *t, int code, const char *why)
     core_reply(t->core, t->remove_request, code, why);
 }
 
-void transfer_remove_observe(struct core *c,
-                             void (*cb)(struct core *c,
-                                        const struct index_row *row))
-{
-    c->pool->on_restored = cb;
-}
-
-void transfer_remove_tell_restored(struct core *c, const struct index_row *row)
-{
-    if (c->pool->on_restored != NULL && row != NULL) {
-        c->pool->on_restored(c, row);
-    }
-}
-
 static void on_forgotten(void *arg, int code, const char *why)
 {
     struct transfer *t = arg;
@@ -276,9 +253,10 @@ static void on_forgotten(void *arg, int code, const char *why)
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
     transfer_move(t, STAGE_FAILED, why);
-    transfer_remove_tell_restored(t->core, t->row);
-    transfer_secondary_assign(
-        t->core, (struct role_change){t->row->name, t->row, false, 0});
+    if (t->core->on_restored != NULL) {
+        t->core->on_restored(t->core, t->row);
+    }
+    transfer_tell_failed(t);
 }
 
 void transfer_finish_removal(struct transfer *t)

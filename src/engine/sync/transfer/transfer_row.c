@@ -43,7 +43,7 @@ static bool is_called(const struct index_row *row, const char *group,
 {
     struct listing l;
 
-    if (row->order != NULL || !has_name(row, group)) {
+    if (row->pending != NULL || !has_name(row, group)) {
         return false;
     }
     indexrow_listing(row, &l);
@@ -238,7 +238,7 @@ bool transfer_row_listing(struct core *c, const struct index_row *row,
         *out = *transfer_listing(row->transfer);
         return true;
     }
-    return row->order == NULL &&
+    return row->pending == NULL &&
            item_load_listing(profile_db(c->profile), row->key, out) == 0;
 }
 
@@ -249,7 +249,7 @@ bool transfer_row_is_hidden(struct core *c, const struct index_row *row)
     if (!has_name(row, NULL)) {
         return true;
     }
-    while (row->order == NULL && !row->is_original &&
+    while (row->pending == NULL && !row->is_original &&
            (other = index_named_copy(c->index, row->name, other)) != NULL) {
         if (other->serial > row->serial && other->role == row->role &&
             strcmp(other->by, row->by) == 0 &&
@@ -380,7 +380,7 @@ void transfer_row_fill_listed(struct core *c, const struct catalog *k,
         fill_idle(c, row, out);
     }
     transfer_fill_description(copy_describe(c, row), out);
-    if (row->role == INDEX_FURTHER && row->order == NULL) {
+    if (row->role == INDEX_FURTHER && row->pending == NULL) {
         fill_further(c, k, row, out);
     }
     free(out->name);

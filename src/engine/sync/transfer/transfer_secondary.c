@@ -37,151 +37,19 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-/* ---- Roles -------------------------------------------------------------- */
+/* ---- Beside other copies ------------------------------------------------ */
 
-bool transfer_secondary_was_main(struct core *c, const struct index_row *row)
+void transfer_secondary_end_waits(struct transfer *t)
 {
-    return item_base_was_main(profile_db(c->profile), row->copy);
+    char *why = transfer_stopped_text(t);
+
+    transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_ECANCELED, why);
+    free(why);
 }
 
-bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
-                                   const struct listing *l)
+void transfer_secondary_begin(struct transfer *t, bool is_paused)
 {
-    struct profiledb *db = profile_db(c->profile);
-    const struct index_row *rival = index_main(c->index, l, INDEX_ANY_KIND);
-
-    return transfer_secondary_was_main(c, row) &&
-           (rival == NULL ||
-            (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
-             place_is_missing(db, rival->directory, rival->file_name, NULL)));
-}
-
-void transfer_secondary_demote(struct core *c, struct index_row *row)
-{
-    const bool is_paused = row->state == INDEX_INCOMPLETE;
-
-    if (is_paused && row->transfer != NULL) {
-        char *why = transfer_stopped_text(row->transfer);
-
-        transfer_refuse_waiters(row->transfer, GOAL_COMPLETE, P2P_ECANCELED,
-                                why);
-        free(why);
-    }
-    item_base_note_demotion(profile_db(c->profile), row->copy);
-    index_set_role(c->index, row, INDEX_FURTHER);
-    if (row->transfer != NULL) {
-        transfer_set_paused(row->transfer, is_paused);
-    } else {
-        c->pool->set_running(c, row, !is_paused);
-    }
-    (void)item_save_wish(profile_db(c->profile), row);
-}
-
-/* Take the main role from `loser`. An original is forgotten rather than
- * demoted, because it must never become a download, whose files `remove` would
- * delete. Returns a message for the user; free() it. */
-static char *take_role(struct core *c, const struct role_candidate *loser)
-{
-    struct profiledb *db = profile_db(c->profile);
-    struct index_row *row = loser->row, *winner = loser->winner;
-    const bool ends = row->transfer != NULL && row->transfer->gives_way &&
-                      transfer_choice_is_abandoned(row->transfer, true);
-    char *text = mem_printf(
-        loser->is_original
-            ? _("the original is %s/%s; %s/%s is forgotten, and any files "
-                "stay there")
-        : ends ? _("%s/%s replaces the unfinished download to %s/%s; any "
-                   "finished files stay there")
-               : _("the main copy is now %s/%s; %s/%s stays as a secondary "
-                   "copy"),
-        winner->directory, winner->file_name, row->directory, row->file_name);
-
-    core_notice(c, NOTICE_INFO, row->group, row->name, "%s: %s", row->name,
-                text);
-    /* If both rows are active with the same hash, only the earlier one has
-     * begun to serve, so the loser may have nothing to stop. */
-    if (memcmp(row->hash, winner->hash, INDEX_HASH) == 0 &&
-        !winner->is_standby) {
-        if (row->is_offered ||
-            (row->transfer != NULL && row->transfer->swarm != NULL)) {
-            transfer_deactivate(c, row);
-        }
-        index_set_standby(c->index, row, true);
-    }
-    if (loser->is_original) { /* its transfer may take a while to end */
-        index_set_role(c->index, row, INDEX_FURTHER);
-        item_forget(db, row->key);
-        c->pool->forget(c, row, 0);
-        return text;
-    }
-    if (!winner->is_original && kept_choice(db, winner->copy) == KEEP_UNSET) {
-        kept_set_choice(db, winner->copy, kept_choice(db, row->copy));
-    }
-    transfer_secondary_demote(c, row);
-    if (ends) {
-        c->pool->discard(row->transfer);
-    }
-    return text;
-}
-
-/* Collect the copies that compete for the main role; the caller frees *out. A
- * copy that is being created competes only once it is open. On a tie the copy
- * that has just changed loses, unless the user has shared it. */
-static size_t list_candidates(struct index *x, struct role_change change,
-                              struct role_candidate **out)
-{
-    struct index_row *row = NULL;
-    size_t count = 0;
-
-    while ((row = index_named_copy(x, change.name, row)) != NULL) {
-        const struct transfer *t = row->transfer;
-        struct role_candidate k = {.row = row,
-                                   .is_original = t != NULL
-                                                      ? t->record->is_original
-                                                      : row->is_original,
-                                   .claims = row == change.row && change.claims,
-                                   .tiebreak = row->state != INDEX_INCOMPLETE};
-
-        if (row == change.row) {
-            k.tiebreak = t != NULL && t->origin == FILEJOB_SHARE ? 2 : -1;
-        } else if (t != NULL && transfer_is_being_created(t)) {
-            continue;
-        }
-        if ((row->role == INDEX_MAIN || k.claims) && row->order == NULL &&
-            !transfer_is_going(t)) {
-            *out = mem_resize(*out, count + 1, sizeof k);
-            (*out)[count++] = k;
-        }
-    }
-    return count;
-}
-
-void transfer_secondary_assign(struct core *c, struct role_change change)
-{
-    struct role_candidate *all = NULL;
-    const size_t count = list_candidates(c->index, change, &all);
-
-    if (count > 0) {
-        roles_assign(all, count);
-    }
-    /* Losers are sorted after their winners. Go backwards, so that a kill in
-     * between does not leave both as main copies. */
-    for (size_t i = count; i-- > 0;) {
-        if (all[i].winner != NULL && all[i].row->role == INDEX_MAIN) {
-            char *text = take_role(c, &all[i]);
-            const char *first = task_text(c, change.request);
-            char *both =
-                first != NULL ? mem_printf("%s; %s", first, text) : NULL;
-
-            task_set_text(c, change.request, both != NULL ? both : text);
-            free(both);
-            free(text);
-        } else if (all[i].winner == NULL && all[i].claims) {
-            index_set_role(c->index, all[i].row, INDEX_MAIN);
-            (void)item_save_wish(profile_db(c->profile), all[i].row);
-        }
-    }
-    free(all);
+    transfer_set_paused(t, is_paused);
 }
 
 /* Whether this computer has another copy of its version. */
@@ -191,7 +59,7 @@ static bool has_twin(const struct transfer *t)
 
     do {
         row = index_with_hash(t->core->index, t->hash, row);
-    } while (row != NULL && (row == t->row || row->order != NULL ||
+    } while (row != NULL && (row == t->row || row->pending != NULL ||
                              transfer_is_going(row->transfer)));
     return row != NULL;
 }
@@ -214,21 +82,12 @@ bool transfer_secondary_goes_first(const struct transfer *t)
     return count_missing(t) < count_missing(rival->transfer) / 2;
 }
 
-void transfer_secondary_opened(struct transfer *t, bool is_download)
+void transfer_secondary_opened(struct transfer *t)
 {
     struct item_record *r = t->record;
-    const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
-    const bool claims = r->claim == ITEM_CLAIM_ALWAYS;
-    const struct index_row *rival;
+    const struct index_row *rival = index_get(t->core->index, t->hash);
 
-    transfer_secondary_assign(t->core,
-                              (struct role_change){t->row->name, t->row, claims,
-                                                   w != NULL ? w->request : 0});
-    if (!is_download) {
-        return;
-    }
     r->claim = ITEM_CLAIM_NONE;
-    rival = index_get(t->core->index, t->hash);
     t->to_fill =
         t->row->role == INDEX_FURTHER && (has_twin(t) || r->mode == ITEM_REPAIR)
             ? 0

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_secondary: handles an item that has several copies on this computer.
- * It assigns the roles of main and secondary ("further") copy, and fills a
- * secondary copy from the other ones. */
+/* transfer_secondary: the transfer of a secondary ("further") copy. It is
+ * filled from the other copies, and its disk may be exchanged. */
 #ifndef P2P_ENGINE_TRANSFER_SECONDARY_H
 #define P2P_ENGINE_TRANSFER_SECONDARY_H
 
@@ -11,29 +10,10 @@ struct core;
 struct err;
 struct transfer;
 
-struct role_change {
-    const char *name;      /* of the item */
-    struct index_row *row; /* the new or changed copy, or NULL */
-    bool claims;           /* `row` asks to be the main copy */
-    uint64_t request;      /* its reply reports any demotion; or 0 */
-};
-
-/* Apply roles_assign() to the copies named change.name. A download that loses
- * the main role becomes secondary. An original that loses it is forgotten,
- * which may free its row. */
-void transfer_secondary_assign(struct core *c, struct role_change change);
-
-/* Make a main download secondary. An unfinished one is paused. */
-void transfer_secondary_demote(struct core *c, struct index_row *row);
-
-/* Whether the copy with the key of `row` has ever lost the main role. */
-bool transfer_secondary_was_main(struct core *c, const struct index_row *row);
-
-/* Whether `row`, a secondary copy of the item of `l`, may become main again: it
- * was the main copy once, and the item has either no main copy, or a completed
- * download whose path is missing. */
-bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
-                                   const struct listing *l);
+/* A main copy becomes a secondary one. Before its role changes, the commands
+ * that wait for an unfinished one fail. After that, it is paused or runs. */
+void transfer_secondary_end_waits(struct transfer *t);
+void transfer_secondary_begin(struct transfer *t, bool is_paused);
 
 /* Find out on a worker which version lies at the path of a complete secondary
  * copy, since another disk may be mounted there. Switch the transfer to that
@@ -41,9 +21,9 @@ bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
 void transfer_secondary_identify(struct transfer *t,
                                  void (*then)(struct transfer *t));
 
-/* Call when a copy of any role has been opened. Assigns the roles, and decides
- * whether a download is filled from local copies. */
-void transfer_secondary_opened(struct transfer *t, bool is_download);
+/* Call when a download has been opened and has its role. Decides whether it is
+ * filled from local copies. */
+void transfer_secondary_opened(struct transfer *t);
 /* Whether the secondary download `t` gets the swarm before that of the main
  * copy: it is awaited, and lacks less than half as much. */
 bool transfer_secondary_goes_first(const struct transfer *t);

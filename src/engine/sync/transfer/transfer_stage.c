@@ -19,6 +19,7 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/transfer_events.h"
 #include "msgq/event.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -126,7 +127,7 @@ void transfer_update_row(struct transfer *t)
     row.left_out_count = kept.left_out_count;
     row.litter = kept.litter;
     row.hidden = kept.hidden;
-    index_put(t->core->index, &row);
+    index_update(t->core->index, &row);
     free(kept.givers);
     free(kept.last_holder);
     free(kept.left_out_summary);
@@ -215,6 +216,13 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     transfer_tell_progress(t);
     copylocks_wake(t->core->pool->locks);
     core_stir(t->core);
+}
+
+void transfer_tell_failed(struct transfer *t)
+{
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_failed(t->core, t->row);
+    }
 }
 
 void transfer_touch(struct transfer *t)
@@ -360,7 +368,7 @@ void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
     w->is_by_author =
         g != NULL && listing_is_by_author(&r->listing, group_roster(g));
     while ((row = index_named_copy(t->core->index, r->name, row)) != NULL) {
-        if (row->order == NULL && index_is_of(row, &r->listing) &&
+        if (row->pending == NULL && index_is_of(row, &r->listing) &&
             !index_is_at(row, r->directory, r->file_name) &&
             (row->transfer == NULL ||
              row->transfer->stage.now < STAGE_REMOVING)) {

@@ -31,6 +31,7 @@ struct index_row;
 struct map;
 struct timer;
 struct transfer;
+struct transfer_events;
 
 /* A waiter may pass to the transfer of another version, so it keeps no index
  * into a manifest. */
@@ -42,10 +43,13 @@ struct waiting {
     enum transfer_scope scope;
     bool was_whole; /* every file was selected and complete when it came */
     bool pauses;    /* its end pauses a download that nobody else awaits */
-    struct open_request *order; /* as in struct transfer_ask */
-    bool needs_intact;          /* it fails if a wanted file was changed here */
-    struct map *paths;          /* the set of wanted files; NULL: all */
-    transfer_reply_fn reply;    /* GOAL_SETTLED */
+    /* These three are as in struct transfer_ask. */
+    transfer_end_cb *on_end;
+    void *owner;
+    char *only;
+    bool needs_intact;       /* it fails if a wanted file was changed here */
+    struct map *paths;       /* the set of wanted files; NULL: all */
+    transfer_reply_fn reply; /* GOAL_SETTLED */
     transfer_repair_fn repair_original; /* SCOPE_REPAIR */
 };
 
@@ -119,20 +123,11 @@ struct transfer_pool {
     bool is_pressed;
     struct copylocks *locks;
     void (*reconcile)(struct transfer *t); /* for transfer_touch() */
-    void (*discard)(struct transfer *t);
-    void (*forget)(struct core *c, struct index_row *row, uint64_t request);
-    void (*set_running)(struct core *c, struct index_row *row, bool is_running);
-    /* Set by transfer_update_open(). */
-    void (*restore)(struct core *c, struct index_key ended,
-                    enum index_role role);
-    bool (*is_outdated)(const struct transfer *t);
-    void (*halt)(struct transfer *t);
+    const struct transfer_events *events;  /* or NULL */
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     const struct transfer_observer *observer; /* or NULL */
     void *observer_arg;
-    /* Or NULL; see transfer_remove.h. */
-    void (*on_restored)(struct core *c, const struct index_row *row);
     uint64_t swarms;         /* begun so far */
     int64_t piece_ms;        /* when a peer last gave a verified piece, or 0 */
     struct map *reading;     /* key -> struct record_job */
@@ -208,7 +203,7 @@ struct transfer {
     bool comes_back;  /* when its last swarm has stopped */
     bool lacks_files; /* at the last look: a download brings them again */
 
-    /* transfer_missing.c */
+    /* transfer_stall.c */
     struct transfer_stall stall;
 
     /* transfer_queue.c */
@@ -239,6 +234,9 @@ void transfer_post_warning(const struct transfer *t, char *text, char *brief);
 
 /* The row becomes standby (index.h), and its swarm and its offer end. */
 void transfer_deactivate(struct core *c, struct index_row *row);
+
+/* Report `on_failed` of transfer_events.h. */
+void transfer_tell_failed(struct transfer *t);
 
 /* Its wish or its state has changed: the reconciler takes the next steps. */
 void transfer_touch(struct transfer *t);

@@ -63,37 +63,15 @@ void transfer_update_retire(struct core *c, struct index_row *row,
     core_stir(c);
 }
 
-void transfer_update_add_outdated(struct core *c, const struct index_row *row)
-{
-    struct index_row *added = index_put(c->index, row);
-
-    added->is_retired = true;
-    transfer_update_retire(c, added, true);
-    transfer_secondary_assign(c,
-                              (struct role_change){row->name, added, false, 0});
-}
-
 void transfer_update_halt(struct transfer *t)
 {
     struct waiting *w;
 
     while ((w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE])) != NULL &&
-           w->order == NULL) {
+           w->on_end == NULL) {
         transfer_refuse_outdated(t, transfer_waiter_take(w));
     }
     transfer_update_retire(t->core, t->row, true);
-}
-
-/* Whether the version was replaced before the download began, as with an old
- * .torrent, so that no seeder will come. An item that is merely unlisted does
- * not count, since it may return. */
-static bool is_outdated(const struct transfer *t)
-{
-    const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
-
-    return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
-           !t->row->is_original && catalog_get(k, t->hex) == NULL &&
-           catalog_is_older(k, &t->record->listing);
 }
 
 bool transfer_is_update(const struct transfer *t)
@@ -141,50 +119,4 @@ void transfer_update_suspend(struct transfer *t, const char *staging)
     t->row->needs_details = true;
     item_save_row(db, t->row);
     index_changed(t->core->index, t->row);
-}
-
-static bool may_be_main(const struct core *c, const struct item_record *base,
-                        const uint8_t ended[INDEX_HASH])
-{
-    return memcmp(base->manifest->hash, ended, INDEX_HASH) != 0 &&
-           index_get(c->index, base->manifest->hash) == NULL &&
-           index_main(c->index, &base->listing, INDEX_DOWNLOAD) == NULL;
-}
-
-/* Called when the row of an unfinished update is gone: give the last complete
- * version at that path (item_base.h) its row back. */
-static void restore(struct core *c, struct index_key ended,
-                    enum index_role role)
-{
-    struct profiledb *db = profile_db(c->profile);
-    struct item_record *base;
-    struct index_row row;
-
-    if (c->is_stopping || item_base_load(db, ended.copy, &base) < 0) {
-        return;
-    }
-    base->role = role;
-    base->is_paused = base->is_withdrawn = role == INDEX_MAIN;
-    itemrow_of(base, &row);
-    if (base->complete &&
-        (role != INDEX_MAIN || may_be_main(c, base, ended.hash)) &&
-        index_copy_at(c->index, &base->listing, base->directory,
-                      base->file_name) == NULL &&
-        additions_find_owner(c->index, base->directory, base->file_name) ==
-            NULL &&
-        item_save(db, base, NULL) == 0) {
-        if (role == INDEX_MAIN) {
-            transfer_update_add_outdated(c, &row);
-        } else {
-            transfer_when_open(c, index_put(c->index, &row), NULL, NULL);
-        }
-    }
-    item_record_free(base);
-}
-
-void transfer_update_open(struct core *c)
-{
-    c->pool->is_outdated = is_outdated;
-    c->pool->halt = transfer_update_halt;
-    c->pool->restore = restore;
 }

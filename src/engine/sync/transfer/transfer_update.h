@@ -32,18 +32,10 @@ void transfer_update_suspend(struct transfer *t, const char *staging);
  * longer shared. The commands that wait for it fail. */
 void transfer_update_halt(struct transfer *t);
 
-/* Install the pool's hooks. They give the previous version its row back when an
- * update is removed, and halt a stalled download of a replaced version. */
-void transfer_update_open(struct core *c);
-
 /* Stop offering and downloading a version that was withdrawn or replaced. The
  * row stays, for a later version to start from; lists show it only if
  * `is_replaced`. */
 void transfer_update_retire(struct core *c, struct index_row *row,
                             bool is_replaced);
-
-/* Add a copy of `row` to the index as a retired main copy, which waits for a
- * later version. */
-void transfer_update_add_outdated(struct core *c, const struct index_row *row);
 
 #endif /* P2P_ENGINE_TRANSFER_UPDATE_H */

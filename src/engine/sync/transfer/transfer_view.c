@@ -306,6 +306,16 @@ bool transfer_is_going(const struct transfer *t)
                          transfer_is_in(t, STAGE_FORGETTING));
 }
 
+bool transfer_is_original(const struct transfer *t)
+{
+    return t->record->is_original;
+}
+
+bool transfer_is_new_share(const struct transfer *t)
+{
+    return t->origin == FILEJOB_SHARE;
+}
+
 bool transfer_is_complete(const struct transfer *t)
 {
     return t->record->complete && !t->is_damaged;

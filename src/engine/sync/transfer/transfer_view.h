@@ -72,6 +72,9 @@ bool transfer_is_going(const struct transfer *t); /* being removed; NULL: no */
 /* Is it new, so that its files may not exist yet? */
 bool transfer_is_being_created(const struct transfer *t);
 
+/* Both may be ahead of its row. */
+bool transfer_is_original(const struct transfer *t);
+bool transfer_is_new_share(const struct transfer *t);
 bool transfer_is_complete(const struct transfer *t);
 bool transfer_is_partial(const struct transfer *t); /* not all is chosen */
 /* Was it complete, even if its files have changed since? */

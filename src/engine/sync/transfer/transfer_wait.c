@@ -241,6 +241,7 @@ uint64_t transfer_waiter_take(struct waiting *w)
     STAILQ_REMOVE(&w->transfer->waiters[w->goal], w, waiting, link);
     task_disown(w->transfer->core, request, w);
     map_free(w->paths, NULL);
+    free(w->only);
     free(w);
     return request;
 }
@@ -253,12 +254,12 @@ static uint64_t transfer_waiter_end(struct waiting *w, int code,
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    struct open_request *o = w->order;
+    transfer_end_cb *on_end = w->on_end;
+    void *owner = w->owner;
     const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
-    if (o != NULL && c->pending != NULL &&
-        c->pending->take_end(o, t->row, code, why)) {
+    if (on_end != NULL && on_end(owner, t->row, code, why)) {
         return 0;
     }
     if (request != 0 && (pauses || t->row->role == INDEX_FURTHER) &&
@@ -439,10 +440,8 @@ static void answer_waiter(struct waiting *w)
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    const bool is_download = w->order != NULL;
-    char *only = is_download && c->pending != NULL
-                     ? mem_strdup(c->pending->get_only(w->order))
-                     : NULL;
+    const bool is_download = w->on_end != NULL;
+    char *only = mem_strdup(w->only);
     const uint64_t request = transfer_waiter_end(w, 0, NULL);
 
     if (request != 0) {
@@ -493,7 +492,7 @@ static void cancel_wait(void *waiting)
     struct transfer *t = w->transfer;
     char *text = transfer_stopped_text(t);
 
-    if (!t->row->is_paused && (!t->record->complete || w->order != NULL)) {
+    if (!t->row->is_paused && (!t->record->complete || w->on_end != NULL)) {
         task_set_sequel(t->core, w->request, "download");
     } else if (transfer_is_checking(t)) {
         task_set_sequel(t->core, w->request, "check");
@@ -548,11 +547,13 @@ struct waiting *transfer_answer_later(struct transfer *t, uint64_t request,
 {
     struct waiting *w;
 
-    if (request == 0 && ask->order == NULL) {
+    if (request == 0 && ask->on_end == NULL) {
         return NULL;
     }
     w = transfer_waiter_add(t, GOAL_COMPLETE, request);
-    w->order = ask->order;
+    w->on_end = ask->on_end;
+    w->owner = ask->owner;
+    w->only = mem_strdup(ask->only);
     w->needs_intact = ask->files != NULL;
     if (ask->files != NULL && !bitfield_is_full(ask->files)) {
         w->paths = list_paths(t->record->manifest, ask->files);

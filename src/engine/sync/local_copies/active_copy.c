@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/location/active_copy.h"
+#include "engine/sync/local_copies/active_copy.h"
 
 #include <stdlib.h>
 
@@ -15,6 +15,7 @@
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/map.h"
@@ -111,7 +112,7 @@ static bool may_be_offered(struct core *c, const struct index_row *row)
 static enum active_copy_rank rank_of(const struct index_row *row,
                                      bool may_offer)
 {
-    if (row->order != NULL) {
+    if (row->pending != NULL) {
         return RANK_NONE;
     }
     if (row->role == INDEX_MAIN) {
@@ -148,7 +149,7 @@ static void choose(struct core *c, const struct index_row *first)
         }
     }
     while ((row = index_with_hash(c->index, first->hash, row)) != NULL) {
-        if (row != best && row->order == NULL && !row->is_standby) {
+        if (row != best && row->pending == NULL && !row->is_standby) {
             transfer_pool_deactivate(c, row);
         }
     }
@@ -205,7 +206,7 @@ static void examine(struct active_copy *s, const char *name)
         if (row->role == INDEX_FURTHER) {
             examine_further(s, row);
         }
-        if (row->order == NULL &&
+        if (row->pending == NULL &&
             (row->role == INDEX_FURTHER || row->is_standby)) {
             (void)map_put(versions, row->hash, INDEX_HASH, row);
         }

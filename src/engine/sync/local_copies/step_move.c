@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+/* step_move: points a copy at the path from which the user has shared it. */
 #include "config.h"
-
-#include "engine/sync/location/location_row.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,101 +9,24 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrecord.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/removal.h"
-#include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_unavailable.h"
-#include "engine/sync/transfer/transfer_secondary.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "trust/listing.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
-
-struct storage_stamp location_row_stamp(const struct index_row *row)
-{
-    return (struct storage_stamp){.size = row->size,
-                                  .mtime_ns = row->stamp.mtime_ns,
-                                  .ctime_ns = row->stamp.ctime_ns,
-                                  .inode = row->stamp.inode,
-                                  .device = row->stamp.device};
-}
-
-void location_row_set_served(struct index_row *row, bool is_served)
-{
-    row->is_served = is_served;
-    if (row->transfer != NULL) {
-        transfer_set_served(row->transfer, is_served);
-    }
-}
-
-void location_row_set_running(struct core *c, struct index_row *row,
-                              bool is_running)
-{
-    struct transfer *t = row->transfer;
-
-    if (t != NULL && !is_running) {
-        transfer_pause(t, 0);
-    } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
-        transfer_resume(t, 0);
-    }
-    transfer_pool_set_running(c, row, is_running);
-}
-
-bool location_row_set_away(struct core *c, struct index_row *row,
-                           enum place_state state, const char *why)
-{
-    char *text;
-    bool is_done;
-
-    if (row->transfer == NULL) {
-        const bool is_unmounted = state == PLACE_UNMOUNTED;
-        const bool has_new_cause =
-            row->is_away && row->is_unmounted != is_unmounted;
-
-        row->is_unmounted = is_unmounted;
-        transfer_pool_set_away(c, row, true);
-        if (has_new_cause) {
-            index_changed(c->index, row);
-        }
-        return true;
-    }
-    text = why != NULL ? mem_strdup(why)
-                       : place_missing_text(row->directory, row->file_name);
-    is_done = transfer_go_away(row->transfer, state, text);
-    free(text);
-    return is_done;
-}
-
-void location_row_set_back(struct core *c, struct index_row *row)
-{
-    const struct index_row *other = NULL;
-
-    if (!row->is_away) {
-        return;
-    }
-    while ((other = index_named_copy(c->index, row->name, other)) != NULL) {
-        if (other != row && other->transfer != NULL &&
-            strcmp(other->by, row->by) == 0) {
-            transfer_find_sources(other->transfer);
-        }
-    }
-    if (row->transfer != NULL) {
-        transfer_come_back(row->transfer);
-    } else if (row->is_directory || row->state != INDEX_COMPLETE) {
-        transfer_when_open(c, row, NULL, NULL);
-    } else {
-        transfer_pool_set_away(c, row, false);
-    }
-}
 
 /* At a new path, equal sizes and mtimes do not prove that these are the files
  * that were hashed. An impossible mtime makes the next check hash them. */
@@ -115,8 +37,7 @@ static void invalidate_stamps(struct item_record *r)
     }
 }
 
-static void set_place(struct item_record *r,
-                      const struct location_row_files *at)
+static void set_place(struct item_record *r, const struct copy_location *at)
 {
     r->is_original = !at->stays_download;
     r->is_shared = at->stays_download;
@@ -172,7 +93,7 @@ static void delete_staging(void *path)
  * dropped for the old path last, so that a kill never leaves the record without
  * it. */
 static void move_record(struct core *c, struct item_record *r,
-                        const struct location_row_files *at)
+                        const struct copy_location *at)
 {
     struct profiledb *db = profile_db(c->profile);
     struct item_record *base = NULL;
@@ -203,7 +124,7 @@ static void move_record(struct core *c, struct item_record *r,
 }
 
 static bool move_idle(struct core *c, struct index_row *row,
-                      const struct location_row_files *at)
+                      const struct copy_location *at)
 {
     struct profiledb *db = profile_db(c->profile);
     struct index_row moved = *row, fresh;
@@ -223,7 +144,7 @@ static bool move_idle(struct core *c, struct index_row *row,
     moved.is_shared = fresh.is_shared;
     moved.key = fresh.key;
     index_set_key(c->index, row, &moved.key);
-    (void)index_put(c->index, &moved);
+    index_update(c->index, &moved);
     item_save_row(db, row);
     transfer_pool_set_away(c, row, false);
     if (becomes_original) { /* opening the transfer assigns the roles */
@@ -233,28 +154,28 @@ static bool move_idle(struct core *c, struct index_row *row,
     return true;
 }
 
-bool location_row_clear(struct core *c, const struct listing *l,
-                        const char *directory, const char *name)
+bool local_copies_clear_path(struct core *c, const struct listing *l,
+                             const char *directory, const char *name)
 {
     struct index_row *row = index_copy_at(c->index, l, directory, name);
 
     if (row != NULL && row->role == INDEX_FURTHER &&
         !transfer_is_going(row->transfer)) {
-        transfer_pool_forget(c, row, 0);
+        local_copies_forget(c, row, 0);
         row = index_copy_at(c->index, l, directory, name);
     }
     return row == NULL || row->role == INDEX_MAIN;
 }
 
-bool location_row_move(struct core *c, struct index_row *row,
-                       const struct location_row_files *at)
+bool local_copies_move(struct core *c, struct index_row *row,
+                       const struct copy_location *at)
 {
     struct index_row moved;
     struct item_record *r;
     struct listing l;
 
     indexrow_listing(row, &l);
-    if (!location_row_clear(c, &l, at->directory, at->name)) {
+    if (!local_copies_clear_path(c, &l, at->directory, at->name)) {
         return false;
     }
     if (row->transfer == NULL) {
@@ -272,53 +193,7 @@ bool location_row_move(struct core *c, struct index_row *row,
     moved.file_name = r->file_name;
     moved.key = item_key(r);
     index_set_key(c->index, row, &moved.key);
-    (void)index_put(c->index, &moved);
+    index_update(c->index, &moved);
     transfer_come_back(row->transfer);
     return true;
-}
-
-/* Whether two rows are the same copy under two spellings of its directory.
- * Resolving symbolic links may block, so it is done only if a worker has
- * already seen both paths. */
-static bool is_duplicate(const struct index_row *a, const struct index_row *b)
-{
-    return a != b && memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&
-           a->state != INDEX_INCOMPLETE && b->state != INDEX_INCOMPLETE &&
-           !transfer_is_going(a->transfer) && !transfer_is_going(b->transfer) &&
-           strcmp(a->file_name, b->file_name) == 0 &&
-           strcmp(a->directory, b->directory) != 0 &&
-           (a->was_here && b->was_here
-                ? place_is_same
-                : place_is_spelled_alike)(a->directory, b->directory);
-}
-
-void location_row_join(struct core *c, struct index_row *row)
-{
-    struct index_row *stale = NULL, *kept = row;
-    bool claims, is_running;
-
-    do {
-        stale = index_named_copy(c->index, row->name, stale);
-    } while (stale != NULL && !is_duplicate(row, stale));
-    if (stale == NULL) {
-        return;
-    }
-    if (stale->is_original || stale->serial > row->serial ||
-        (stale->serial == row->serial && stale->role == INDEX_MAIN)) {
-        kept = stale;
-        stale = row;
-    }
-    if (stale->is_original) {
-        return;
-    }
-    claims = stale->role == INDEX_MAIN && kept->role != INDEX_MAIN;
-    is_running = !stale->is_paused || stale->is_retired;
-    transfer_pool_forget(c, stale, 0);
-    if (claims) {
-        transfer_secondary_assign(
-            c, (struct role_change){kept->name, kept, true, 0});
-    }
-    if (claims && kept->role == INDEX_MAIN) {
-        location_row_set_running(c, kept, is_running);
-    }
 }

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: MIT */
+/* Puts the path of an updated copy into the command's answer, because the copy
+ * may be in any directory, and a script sees no notices. */
+#include "config.h"
+
+#include "engine/sync/local_copies/step_result.h"
+
+#include <stdlib.h>
+
+#include "engine/core/diary/updatenews.h"
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
+#include "engine/local/index/index.h"
+#include "engine/local/selection/selection.h"
+#include "engine/local/selection/selection_internal.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/peers/policy/itemwindow.h"
+#include "engine/sync/local_copies/plan_result.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/step_role.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "trust/listing.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+static void say_where(const struct open_request *o)
+{
+    char *name = spelling_shown(o->name);
+    char *where = mem_printf(_("%s is up to date: %s/%s"), name,
+                             o->attempt->directory, o->attempt->file_name);
+
+    task_set_text(o->all->core, o->request, where);
+    free(where);
+    free(name);
+}
+
+static void grow_window(const struct open_request *o)
+{
+    if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
+        !o->attempt->is_late) {
+        o->author->window = itemwindow_grow(o->author->window, o->size);
+    }
+}
+
+/* A former main copy that needed no update gets its role back, unless another
+ * command, such as undo, is about to fill that role. */
+static void return_role(const struct open_request *o,
+                        const struct index_row *row)
+{
+    struct core *c = o->all->core;
+    const bool claims = !o->attempt->is_new && row->role == INDEX_FURTHER &&
+                        o->attempt->claim == ITEM_CLAIM_ALWAYS;
+
+    if (claims && copylocks_holder(transfer_pool_locks(c), row->copy,
+                                   COPYLOCK_MAIN) == NULL) {
+        step_role_assign(
+            c, (struct role_change){row->name, index_find(c->index, &row->key),
+                                    true, 0});
+    }
+}
+
+/* The copy has what the request waited for. */
+static void finish_copy(const struct open_request *o,
+                        const struct index_row *row)
+{
+    struct core *c = o->all->core;
+    const bool has_text = o->is_interactive && task_text(c, o->request) != NULL;
+
+    if (o->attempt->is_update && o->anew_directory != NULL && !has_text) {
+        say_where(o);
+    }
+    return_role(o, row);
+    if (row->role == INDEX_FURTHER) {
+        struct listing l;
+
+        indexrow_listing(row, &l);
+        updatenews_check_backup(c, o->request, row->group, &l);
+    }
+}
+
+static enum wait_outcome outcome_of(const struct index_row *row, int code)
+{
+    if (code == 0) {
+        return OUTCOME_COMPLETE;
+    }
+    if (code != P2P_ECANCELED) {
+        return err_is_no_room(code) ? OUTCOME_NO_ROOM : OUTCOME_FAILED;
+    }
+    return row->wish == INDEX_NEWEST && !transfer_is_going(row->transfer)
+               ? OUTCOME_REPLACED
+               : OUTCOME_CANCELED;
+}
+
+/* The error if the complete copy `row` no longer selects files that the command
+ * asked for, or NULL; free(). */
+static char *find_dropped(const struct open_request *o,
+                          const struct index_row *row)
+{
+    struct file_selection *only = NULL;
+    char *why;
+
+    selection_add(&only, SELECT_ONLY, o->only);
+    why = transfer_promise_error(row->transfer, o->promise, only);
+    selection_clear(&only);
+    return why;
+}
+
+/* Takes the request, and its command, back from the transfer. */
+static void take_back(struct open_request *o)
+{
+    request_attempt_own(o);
+    request_store_move(o, REQUESTS_STARTING);
+}
+
+static void plan_again(struct open_request *o)
+{
+    o->attempt->has = PENDING_HAS_WISH;
+    o->attempt->look = (struct path_finding){0};
+    take_back(o);
+}
+
+static void end(struct open_request *o, int code)
+{
+    if (o->request == 0 && code == 0) {
+        grow_window(o);
+        request_store_tally(o, 0, NULL);
+    }
+    request_store_drop(o);
+}
+
+static bool take_step(struct open_request *o, const struct index_row *row,
+                      int code, const char *why)
+{
+    char *dropped = code == 0 && o->request != 0 ? find_dropped(o, row) : NULL;
+    const enum result_step step = plan_result(&(struct result_facts){
+        .outcome = outcome_of(row, code),
+        .has_command = o->request != 0,
+        .takes_next_version = request_attempt_takes_next(o),
+        .lacks_asked_files = dropped != NULL,
+        .may_repeat_only = o->only != NULL && !o->has_repeated,
+        .has_joined_rule = o->attempt->has_joined_rule});
+
+    if (code == 0 && dropped == NULL) {
+        finish_copy(o, row);
+    }
+    switch (step) {
+    case RESULT_ANSWER:
+        end(o, code);
+        break;
+    case RESULT_AWAIT_SUCCESSOR:
+        /* A rule may give the next version another selection. */
+        transfer_promise_note(&o->promise, row->transfer);
+        request_attempt_await_next(o);
+        break;
+    case RESULT_PLAN_AGAIN:
+        o->has_repeated |= dropped != NULL;
+        plan_again(o);
+        break;
+    case RESULT_FAIL:
+        request_attempt_set_error(o, dropped != NULL ? P2P_ENOENT : code,
+                                  dropped != NULL ? dropped : why);
+        take_back(o);
+        break;
+    }
+    free(dropped);
+    return step != RESULT_ANSWER;
+}
+
+bool step_result_take(void *owner, const struct index_row *row, int code,
+                      const char *why)
+{
+    struct open_request *o = owner;
+
+    if (o->all->core->is_stopping) {
+        request_store_free(o); /* the next start checks whether it began */
+        return false;
+    }
+    timer_start(o->all->soon, 0);
+    return take_step(o, row, code, why);
+}
