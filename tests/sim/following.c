@@ -70,8 +70,8 @@ static bool is_at_newest(const struct follow_rule *rule)
     glob_t tops;
     bool is = false;
 
-    if (rule->by != NULL &&
-        strcmp(rule->by, world->versions[version].listing.by) != 0) {
+    if (rule->terms.by != NULL &&
+        strcmp(rule->terms.by, world->versions[version].listing.by) != 0) {
         version = world->orphan_versions - 1;
     }
     (void)glob(plain, 0, NULL, &tops);
@@ -90,11 +90,11 @@ static bool is_at_newest(const struct follow_rule *rule)
 static bool is_left_alone(const struct follow_rule *rule)
 {
     const struct sim_version *v = &world->versions[world->version_count - 1];
-    bool selects = rule->words == NULL;
+    bool selects = rule->terms.words == NULL;
 
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         selects |= v->contents[i] != CONTENT_NONE &&
-                   !keeping_excludes(rule->words, album_paths[i]);
+                   !keeping_excludes(rule->terms.words, album_paths[i]);
     }
     return !selects || (world->role == ROLE_AUTHOR && world->has_original &&
                         !rule->updates_original);
@@ -133,8 +133,8 @@ static bool check_rule(const struct follow_rule *rule)
         return !is_left_alone(rule) && !may_be_stopped(found);
     } else if (!world->has_dismissed_lag && !is_left_alone(rule) &&
                world->now_ms >= world->deletion_seen_ms) {
-        sim_trace("rule for %s by %.8s in %s", rule->name, rule->by,
-                  rule->directory);
+        sim_trace("rule for %s by %.8s in %s", rule->terms.name, rule->terms.by,
+                  rule->terms.directory);
         sim_trace_rows();
         trace_entries(&last);
         sim_fail("invariant 4: a followed item is behind, and status has no "
@@ -155,7 +155,7 @@ static void check_overdue(void)
 
 void following_check(const struct rows *list)
 {
-    const struct follows *all = local_copies_follower_arg(sim_core());
+    const struct follows *all = sim_core()->follows;
     const struct follow_rule *rule;
     /* Nothing has happened between two rests but a jump of the clock. The
      * played swarm may reuse a piece only after it, which is progress. */
@@ -172,7 +172,7 @@ void following_check(const struct rows *list)
     counters_add(COUNT_RESTS, 1);
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (!rule->is_once) {
+        if (!rule->terms.is_once) {
             is_behind |= check_rule(rule);
         }
     }

@@ -79,12 +79,12 @@ void obstacles_check(const struct rows *list)
 {
     const struct follow_rule *rule;
 
-    TAILQ_FOREACH(rule, &follows_of(sim_core())->rules, link)
+    TAILQ_FOREACH(rule, &sim_core()->follows->rules, link)
     {
         const struct follow_item *i;
         size_t cursor = 0;
 
-        while (!rule->is_once &&
+        while (!rule->terms.is_once &&
                (i = map_next(rule->items, &cursor, NULL, NULL)) != NULL) {
             check_item(i, list);
         }

@@ -41,6 +41,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct lan;
+struct follows;
 struct local_copies;
 struct map;
 struct membership;
@@ -126,6 +127,7 @@ struct core {
     struct map *shares;        /* request number -> struct sharecmd */
     struct tasks *tasks;
     struct local_copies *local_copies;
+    struct follows *follows;
     TAILQ_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
     struct timer *tick;

@@ -22,7 +22,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_survey.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "util/buf.h"
@@ -70,8 +70,9 @@ static struct accepted_file *find_row(const struct follow_rule *r,
                                       const struct index_row *row)
 {
     return r->accepted != NULL &&
-                   mounts_is_below(row->directory, r->directory) &&
-                   follow_rule_covers(r, row->group_id, row->by, row->name)
+                   mounts_is_below(row->directory, r->terms.directory) &&
+                   rule_terms_cover(&r->terms, row->group_id, row->by,
+                                    row->name)
                ? find(r, row->by, row->name)
                : NULL;
 }
@@ -127,12 +128,12 @@ static void store_rule(const struct follow_rule *r)
     struct buf value;
 
     buf_init(&value, PACK_MAX);
-    pack_text(&value, r->key);
-    pack_text(&value, r->group);
-    pack_text(&value, r->directory);
-    pack_text(&value, follow_subtree_prefix(r->subtree));
+    pack_text(&value, r->terms.key);
+    pack_text(&value, r->terms.group);
+    pack_text(&value, r->terms.directory);
+    pack_text(&value, served_subtree_prefix(r->terms.subtree));
     pack_number(&value, r->accepted->count);
-    pack_number(&value, r->takes_hidden);
+    pack_number(&value, r->terms.takes_hidden);
     pack_number(&value, r->accepted->adopts);
     profiledb_put(db_of(r->all), PROFILEDB_FOLLOWS, key, strlen(key),
                   buf_head(&value), buf_length(&value));
@@ -167,7 +168,7 @@ void follow_accepted_store(struct follow_rule *r, const struct catalog *k,
     random_hex(ID_BYTES, r->accepted->id);
     for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
         if (f->publisher != NULL &&
-            follow_subtree_covers(r->subtree, f->by, f->name)) {
+            served_subtree_covers(r->terms.subtree, f->by, f->name)) {
             store_file(r, f->by, f->name, false);
             resume(r, f->name);
         }
@@ -208,7 +209,7 @@ static void load_file(void *rule, const struct profiledb_row *row)
 
         set_file(r, key, row->size > 0);
         *slash = '\0';
-        follow_subtree_add(r->subtree, by, slash + 1);
+        served_subtree_add(r->terms.subtree, by, slash + 1);
         i = follow_rule_item(r, by, slash + 1, true);
         i->state = FOLLOW_WANTED;
         i->may_adopt = r->accepted->adopts;
@@ -233,11 +234,11 @@ static bool read_rule(struct follows *all, const char *id,
         return false;
     }
     r = follow_rule_new(all, key, group, NULL, NULL);
-    r->is_once = r->is_confined = true;
-    r->directory = mem_strdup(directory);
-    r->takes_hidden = takes_hidden;
+    r->terms.is_once = r->terms.is_confined = true;
+    r->terms.directory = mem_strdup(directory);
+    r->terms.takes_hidden = takes_hidden;
     r->start = path_survey_new(directory);
-    r->subtree = follow_subtree_new(prefix, NULL);
+    r->terms.subtree = served_subtree_new(prefix, NULL);
     r->progress_ms = follow_rule_now_ms(r);
     r->needs_stored_list = true;
     r->accepted = make(adopts);
@@ -347,14 +348,14 @@ void follow_accepted_tell(const struct follow_rule *r, const char *why)
 
     if (why == NULL) {
         core_notice(
-            c, NOTICE_DONE, r->group, NULL,
+            c, NOTICE_DONE, r->terms.group, NULL,
             ngettext("%u file is downloaded", "%u files are downloaded", count),
             count);
         return;
     }
-    name = follow_subtree_name(r->subtree);
-    core_notice(c, NOTICE_ERROR, r->group, NULL, "%s", why);
-    updatenews_end_download(c, r->group, name[0] != '\0' ? name : r->directory,
-                            why);
+    name = served_subtree_name(r->terms.subtree);
+    core_notice(c, NOTICE_ERROR, r->terms.group, NULL, "%s", why);
+    updatenews_end_download(c, r->terms.group,
+                            name[0] != '\0' ? name : r->terms.directory, why);
     free(name);
 }

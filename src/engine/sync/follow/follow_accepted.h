@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_accepted: the served files that a screen has asked for, and that have
- * not arrived yet. Their --once rule (follow_subtree.h) does not give up when
+ * not arrived yet. Their --once rule (served_subtree.h) does not give up when
  * it has to wait, and is made again after a restart. It fetches each of these
  * files once, and no others. */
 #ifndef P2P_ENGINE_FOLLOW_ACCEPTED_H

@@ -37,14 +37,15 @@ static const struct task_type answer_task = {.size =
  * or for the first search for a moved copy. */
 static bool awaits_lists(const struct follow_rule *r)
 {
-    const bool needs_lists = !r->takes_hidden || r->words != NULL;
+    const bool needs_lists = !r->terms.takes_hidden || r->terms.words != NULL;
     const struct follow_item *i;
     size_t cursor = 0;
 
     do {
         i = map_next(r->items, &cursor, NULL, NULL);
     } while (i != NULL && !i->is_dirty &&
-             !(needs_lists && i->state == FOLLOW_COMING && i->awaits_list) &&
+             !(needs_lists && i->request != NULL &&
+               local_copies_demand(i->request)->tallies) &&
              !(i->search_ms != 0 && i->searches == 0));
     return i != NULL || !r->is_walked;
 }
@@ -56,7 +57,7 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
 
     /* A rule for another directory does not update the user's original. */
     row->untouched =
-        text_equal(r->by, profile_user_id(r->all->core->profile)) &&
+        text_equal(r->terms.by, profile_user_id(r->all->core->profile)) &&
         !r->updates_original;
     for (size_t at = 0; (i = map_next(r->items, &at, NULL, NULL)) != NULL;) {
         const struct index_row *d = index_wanted(r->all->core->index, i->hash);
@@ -80,10 +81,11 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
     const struct index_row *row, *first = NULL;
     unsigned count = 0;
 
-    for (size_t at = 0; (row = index_next(c->index, r->group, &at)) != NULL;) {
+    for (size_t at = 0;
+         (row = index_next(c->index, r->terms.group, &at)) != NULL;) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
-            !mounts_is_below(row->directory, r->directory) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name) &&
+            !mounts_is_below(row->directory, r->terms.directory) &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name) &&
             !follow_job_is_foreign(r, row)) {
             first = count++ == 0 ? row : first;
         }
@@ -92,10 +94,10 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
         char *path = mem_join(first->directory, first->file_name);
         char *some = status_first_of(path, count);
 
-        core_warn(c, request, "other_place", r->group,
+        core_warn(c, request, "other_place", r->terms.group,
                   _("Updates still go to %s. To get them in %s instead, move "
                     "or copy those files there, and repeat this command."),
-                  some, r->directory);
+                  some, r->terms.directory);
         free(some);
         free(path);
     }
@@ -105,14 +107,14 @@ void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request)
 {
     struct core *c = r->all->core;
 
-    word_check_end(
-        &r->check, c,
-        (struct word_report){.request = request,
-                             .group = r->group,
-                             .items = r->name == NULL
-                                          ? filelist_loaded(c->files, r->group)
-                                          : NULL,
-                             .lacks_lists = awaits_lists(r)});
+    word_check_end(&r->terms.check, c,
+                   (struct word_report){
+                       .request = request,
+                       .group = r->terms.group,
+                       .items = r->terms.name == NULL
+                                    ? filelist_loaded(c->files, r->terms.group)
+                                    : NULL,
+                       .lacks_lists = awaits_lists(r)});
 }
 
 static void send_answer(struct follow_answer *a)
@@ -124,15 +126,16 @@ static void send_answer(struct follow_answer *a)
 
     if (hidden != NULL) {
         e->warning = mem_strdup("no_consent");
-        core_warn(r->all->core, request, e->warning, r->group, "%s", hidden);
+        core_warn(r->all->core, request, e->warning, r->terms.group, "%s",
+                  hidden);
     }
     follow_answer_warn_of_words(r, request);
     if (a->task.command->path != NULL) {
         warn_of_other_place(r, request);
     }
     count_items(r, a->rows.follows);
-    a->rows.follows->excluded_files = r->excluded_files;
-    a->rows.follows->excluded_size = r->excluded_size;
+    a->rows.follows->excluded_files = r->terms.excluded_files;
+    a->rows.follows->excluded_size = r->terms.excluded_size;
     e->request = request;
     e->rows = a->rows;
     r->answer = NULL;

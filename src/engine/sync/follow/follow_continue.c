@@ -140,7 +140,8 @@ static bool forget_download(struct handover *h, const struct listing *l)
     {
         struct follow_item *i = follow_rule_item(r, l->by, l->name, false);
 
-        if (i != NULL && follow_rule_covers(r, l->group, l->by, l->name)) {
+        if (i != NULL &&
+            rule_terms_cover(&r->terms, l->group, l->by, l->name)) {
             follow_rule_drop_item(i);
         }
     }

@@ -39,7 +39,7 @@ struct pending_follow {
      * names it; or NULL. */
     char *original;
     struct profiledb *db;
-    struct follow_subtree *subtree; /* for `get` of a directory; or NULL */
+    struct served_subtree *subtree; /* for `get` of a directory; or NULL */
 };
 
 /* Only `group`, `by` and `name` of `orphan` are valid. */

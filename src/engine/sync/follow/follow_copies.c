@@ -11,11 +11,10 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_job.h"
-#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/placement/listed_files.h"
 #include "engine/sync/follow/follow_once.h"
-#include "engine/sync/follow/follow_place.h"
-#include "engine/sync/follow/follow_room.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/rule_place.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
@@ -36,20 +35,20 @@
 static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                       const struct index_row *row)
 {
-    struct copy_request w = {.group = r->group,
+    struct copy_request w = {.group = r->terms.group,
                              .words = f->name,
                              .directory = row->directory,
                              .only = SELECT_EVERYTHING,
                              .filter = follow_rule_selection(r),
                              .source = SOURCE_GET,
                              .target = TARGET_ANYWHERE,
-                             .takes_hidden = r->takes_hidden};
+                             .takes_hidden = r->terms.takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
     const bool is_ordered =
-        cost <= follow_room_left(r, cost) &&
+        cost <= local_copies_room_left(r->all->core, &r->terms, cost) &&
         local_copies_enqueue(r->all->core, &w, f, &(struct err){0}) != NULL;
 
-    r->is_counted = false;
+    r->terms.budget.is_counted = false;
     selection_clear(&w.filter);
     return is_ordered;
 }
@@ -61,7 +60,7 @@ static bool gets_all(struct follow_rule *r, const struct command *command,
 {
     bool wants_all;
 
-    if (r->is_once) {
+    if (r->terms.is_once) {
         return r->asks_for_files || follow_once_may_widen(r, row);
     }
     wants_all = command_has(command, COMMAND_OPTION_EXACT)
@@ -79,12 +78,12 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                                    ? transfer_of(c, row)
                                    : NULL;
 
-    if (row->is_original && r->words != NULL) {
+    if (row->is_original && r->terms.words != NULL) {
         struct manifest *m = transfer_read_manifest(c, row);
 
-        word_check_add_item(r->check, m);
+        word_check_add_item(r->terms.check, m);
         manifest_free(m);
-        core_warn(c, command->request, "original_not_selected", r->group,
+        core_warn(c, command->request, "original_not_selected", r->terms.group,
                   _("--only and --exclude do not apply to your original %s/%s. "
                     "Deleting a file there deletes it for everybody."),
                   row->directory, row->file_name);
@@ -93,17 +92,18 @@ static void check_copy(struct follow_rule *r, const struct command *command,
      * its list of files. The row may lag behind a transfer that has just got
      * all files selected. */
     if (t != NULL && transfer_is_partial(t) &&
-        !selection_has(r->words, SELECT_ONLY, NULL) &&
+        !selection_has(r->terms.words, SELECT_ONLY, NULL) &&
         (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
         !gets_all(r, command, f, row)) {
-        char *label = catalog_label(filelist_loaded(c->files, r->group), f);
+        char *label =
+            catalog_label(filelist_loaded(c->files, r->terms.group), f);
         char *name = status_operand(label, f->hash);
         char *get = status_command(
-            "get", r->group, name, "--only", SELECT_EVERYTHING,
-            r->words == NULL && transfer_has_words(t) ? "--exclude=" : "",
+            "get", r->terms.group, name, "--only", SELECT_EVERYTHING,
+            r->terms.words == NULL && transfer_has_words(t) ? "--exclude=" : "",
             NULL);
 
-        core_warn(c, command->request, "partial_copy", r->group,
+        core_warn(c, command->request, "partial_copy", r->terms.group,
                   _("%s: only %u of %u files are selected and kept up to date. "
                     "To get all: %s"),
                   label, bitfield_count(transfer_chosen(t)), row->files, get);
@@ -115,7 +115,8 @@ static void check_copy(struct follow_rule *r, const struct command *command,
 
 void follow_copies_check(struct follow_rule *r, const struct command *command)
 {
-    const struct catalog *k = filelist_catalog(r->all->core->files, r->group);
+    const struct catalog *k =
+        filelist_catalog(r->all->core->files, r->terms.group);
     const struct catalog_file *f;
 
     for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
@@ -123,11 +124,12 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
             !catalog_file_is_older(f)) {
             const struct listing l = catalog_listing(f);
             struct index_row *row =
-                r->is_confined
+                r->terms.is_confined
                     ? follow_once_copy(r, &l)
                     : follow_examine_main_copy(r->all->core->index, &l);
 
-            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name) &&
+            if (row != NULL &&
+                rule_terms_cover(&r->terms, l.group, l.by, l.name) &&
                 !follow_job_is_foreign(r, row)) {
                 check_copy(r, command, f, row);
             }
@@ -141,12 +143,12 @@ static bool is_updated_by(const struct follow_rule *r,
     struct listing l;
 
     if (row->is_away ||
-        !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        !rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
         return false;
     }
     indexrow_listing(row, &l);
-    return r->is_confined ? row == follow_once_copy(r, &l)
-                          : row->role == INDEX_MAIN;
+    return r->terms.is_confined ? row == follow_once_copy(r, &l)
+                                : row->role == INDEX_MAIN;
 }
 
 char *follow_copies_find_strays(const struct follow_rule *r)
@@ -157,7 +159,7 @@ char *follow_copies_find_strays(const struct follow_rule *r)
     size_t at = 0;
 
     while (text == NULL &&
-           (row = index_next_copy(c->index, r->group, &at)) != NULL) {
+           (row = index_next_copy(c->index, r->terms.group, &at)) != NULL) {
         if (row->has_marks && is_updated_by(r, row)) {
             struct file_selection *s = transfer_strays_load(c, row);
 
@@ -174,7 +176,7 @@ static char *describe_displaced(const struct follow_rule *r,
                                 const struct index_row *row)
 {
     const char *below =
-        row->directory + strnlen(row->directory, strlen(r->directory));
+        row->directory + strnlen(row->directory, strlen(r->terms.directory));
     struct manifest *m;
     char *top, *text = NULL;
 
@@ -182,13 +184,13 @@ static char *describe_displaced(const struct follow_rule *r,
     top = mem_strndup(below, strcspn(below, "/"));
     m = strstr(top, " (") != NULL ? transfer_read_manifest(r->all->core, row)
                                   : NULL;
-    if (m != NULL && follow_subtree_contains(r->subtree, m)) {
-        char *name = follow_place_top_name(m);
+    if (m != NULL && served_subtree_contains(r->terms.subtree, m)) {
+        char *name = rule_place_top_name(m);
 
         if (strcmp(name, top) != 0) {
             text = mem_printf(
                 _("%s from %s goes to %s/%s, since its name is taken"), name,
-                row->publisher, r->directory, top);
+                row->publisher, r->terms.directory, top);
         }
         free(name);
     }
@@ -200,15 +202,15 @@ static char *describe_displaced(const struct follow_rule *r,
 char *follow_copies_find_displaced(const struct follow_rule *r)
 {
     struct core *c = r->all->core;
-    const struct catalog *k = filelist_loaded(c->files, r->group);
+    const struct catalog *k = filelist_loaded(c->files, r->terms.group);
     const struct index_row *row;
     char *text = NULL;
     size_t at = 0;
 
     while (text == NULL &&
-           (row = index_next_copy(c->index, r->group, &at)) != NULL) {
+           (row = index_next_copy(c->index, r->terms.group, &at)) != NULL) {
         if (strstr(row->directory, " (") != NULL && is_updated_by(r, row) &&
-            (k == NULL || !follow_known_is_withdrawn(k, row))) {
+            (k == NULL || !listed_files_is_withdrawn(k, row))) {
             text = describe_displaced(r, row);
         }
     }

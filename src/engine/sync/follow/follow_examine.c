@@ -16,8 +16,7 @@
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
-#include "engine/sync/follow/follow_room.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/path_check/path_monitor.h"
@@ -50,7 +49,7 @@ static const struct catalog_file *newest(const struct follow_item *i,
                                          bool or_unchecked)
 {
     const struct catalog *k =
-        filelist_loaded(i->rule->all->core->files, i->rule->group);
+        filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
     const struct catalog_file *f = k != NULL ? catalog_named(k, i->name) : NULL;
     const struct catalog_file *best = NULL;
 
@@ -84,9 +83,10 @@ bool follow_examine_yields(const struct follow_rule *r, const struct listing *l)
 
     TAILQ_FOREACH(other, &r->all->rules, link)
     {
-        if (r->name == NULL && !r->is_once && other->name != NULL &&
-            !other->is_once && strcmp(other->key, r->key) == 0 &&
-            follow_rule_covers(other, l->group, l->by, l->name)) {
+        if (r->terms.name == NULL && !r->terms.is_once &&
+            other->terms.name != NULL && !other->terms.is_once &&
+            strcmp(other->terms.key, r->terms.key) == 0 &&
+            rule_terms_cover(&other->terms, l->group, l->by, l->name)) {
             return true;
         }
     }
@@ -102,7 +102,7 @@ static void on_looked(void *core, enum path_verdict state, const char *why)
     (void)state;
     (void)why;
     if (!c->is_stopping) {
-        timer_start(((struct follows *)local_copies_follower_arg(c))->soon, 0);
+        timer_start(c->follows->soon, 0);
     }
 }
 
@@ -124,7 +124,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
     const bool is_own = row->is_original && facts->is_own;
     char *damage = NULL;
 
-    if (is_own && !i->rule->is_confined) {
+    if (is_own && !i->rule->terms.is_confined) {
         return;
     }
     if (i->needs_look && row->state != INDEX_INCOMPLETE) {
@@ -155,7 +155,7 @@ static void check_single_file(struct follow_item *i,
         .true_name = i->name, .files = &file, .file_count = 1};
 
     if (!copy->is_directory) {
-        word_check_add_item(i->rule->check, &m);
+        word_check_add_item(i->rule->terms.check, &m);
     }
 }
 
@@ -233,10 +233,10 @@ static struct index_row *find_confined(struct follow_item *i,
 
 static bool is_declined(const struct follow_item *i, const struct listing *l)
 {
-    if (i->refills > 0 || i->rule->subtree != NULL) {
+    if (i->refills > 0 || i->rule->terms.subtree != NULL) {
         return follow_accepted_is_removed(i);
     }
-    return i->rule->is_confined
+    return i->rule->terms.is_confined
                ? follow_once_is_declined(i, l)
                : follow_rule_is_declined(i->rule->all->core, l);
 }
@@ -248,14 +248,15 @@ static void weigh(struct follow_item *i, const struct catalog_file *f,
     struct follow_rule *r = i->rule;
     const bool is_counted =
         facts->held != NULL &&
-        mounts_is_below(facts->held->directory, r->directory);
+        mounts_is_below(facts->held->directory, r->terms.directory);
 
     /* The cost of an update or a selection is known only from the manifest. */
-    if (r->words == NULL && !is_counted) {
+    if (r->terms.words == NULL && !is_counted) {
         i->cost = f->size;
     }
     facts->cost = i->cost;
-    facts->room = follow_room_left(r, facts->is_newest ? 0 : i->cost);
+    facts->room = local_copies_room_left(r->all->core, &r->terms,
+                                         facts->is_newest ? 0 : i->cost);
     facts->goal = i->moved_directory != NULL ? 0 : r->goal;
     facts->copies = follow_order_copies(f);
 }
@@ -299,7 +300,7 @@ static bool is_finished(const struct follow_item *i, enum follow_state state,
         return true;
     }
     return facts->is_declined &&
-           continuation_find(i->rule->all->core, i->rule->group, i->by,
+           continuation_find(i->rule->all->core, i->rule->terms.group, i->by,
                              i->name) != NULL;
 }
 
@@ -313,7 +314,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
     const bool is_retry_due = has_failed && i->due_ms <= follow_rule_now_ms(r);
 
     if (is_finished(i, state, facts)) {
-        if (!r->is_once) {
+        if (!r->terms.is_once) {
             follow_waits_end(&r->all->waits, i->wait);
         }
         i->rule->has_finished = true;
@@ -340,7 +341,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
 static bool is_unconfirmed(const struct follow_item *i,
                            const struct index_row *held)
 {
-    if (i->rule->is_once || !i->wait->is_stored || held == NULL) {
+    if (i->rule->terms.is_once || !i->wait->is_stored || held == NULL) {
         return false;
     }
     return held->state != INDEX_INCOMPLETE && !held->is_away &&
@@ -352,24 +353,24 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
 {
     struct follow_facts facts = {0};
     const struct follow_rule *r = i->rule;
-    struct index_row *held =
-        r->is_confined ? find_confined(i, l, &facts) : find_main(i, l, &facts);
+    struct index_row *held = r->terms.is_confined ? find_confined(i, l, &facts)
+                                                  : find_main(i, l, &facts);
     enum follow_state state;
 
     facts.held = held;
-    if (r->is_once ? follow_once_refill(i, held)
-                   : follow_lost_is_going(i, held)) {
+    if (r->terms.is_once ? follow_once_refill(i, held)
+                         : follow_lost_is_going(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(r);
         return;
     }
-    if (!r->is_confined && follow_moved_seek(i, held)) {
+    if (!r->terms.is_confined && follow_moved_seek(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = i->search_ms;
         return;
     }
     if (is_unconfirmed(i, held) ||
-        (!r->is_confined && follow_vanished_check(i, held))) {
+        (!r->terms.is_confined && follow_vanished_check(i, held))) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(i->rule);
         return;
@@ -382,7 +383,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.is_declined = held == NULL && is_declined(i, l);
     weigh(i, f, &facts);
     state = follow_decide(&facts);
-    if (r->is_once) {
+    if (r->terms.is_once) {
         i->needs_selection = false;
         state = follow_once_judge(i, state, &facts, held);
     } else if (is_selection_due(i, &facts) &&
@@ -404,7 +405,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
 static bool is_awaited(const struct follow_item *i)
 {
     return follow_clock_has_begun(&i->wait->clock) ||
-           (i->rule->subtree != NULL && i->state != FOLLOW_DONE);
+           (i->rule->terms.subtree != NULL && i->state != FOLLOW_DONE);
 }
 
 /* Whether the list may yet get the item that it lacks. A new version may await
@@ -428,7 +429,7 @@ void follow_examine(struct follow_item *i, bool has_turn)
     if (f != NULL) {
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
-        follow_subtree_set_lost(i->rule->subtree, i->by, i->name, false);
+        served_subtree_set_lost(i->rule->terms.subtree, i->by, i->name, false);
     } else if (may_be_listed(i)) {
         /* Dropping the item meanwhile would clear its entry in `status`, or end
          * a `get`. */
@@ -436,8 +437,8 @@ void follow_examine(struct follow_item *i, bool has_turn)
         i->due_ms = follow_rule_now_ms(i->rule);
         return;
     } else if (i->state != FOLLOW_DONE) {
-        i->rule->has_lost_item = i->rule->name != NULL;
-        follow_subtree_set_lost(i->rule->subtree, i->by, i->name, true);
+        i->rule->has_lost_item = i->rule->terms.name != NULL;
+        served_subtree_set_lost(i->rule->terms.subtree, i->by, i->name, true);
     }
     if (f == NULL || follow_examine_yields(i->rule, &l)) {
         follow_rule_drop_item(i);

@@ -1,62 +1,36 @@
 /* SPDX-License-Identifier: MIT */
-/* Key in the table "follows":
- *
- *   "job GROUP_KEY BY PATH"   the --into directory that the copy at PATH was
- *                             made for
- */
 #include "config.h"
 
 #include "engine/sync/follow/follow_job.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
-#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/placement/job_mark.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "util/mem.h"
-
-static char *job_key(const struct follow_rule *r, const char *by,
-                     const char *directory, const char *file_name)
-{
-    return mem_printf("job %s %s %s/%s", r->key, by, directory, file_name);
-}
-
-void follow_job_note(const struct follow_item *i, const char *directory,
-                     const char *file_name)
-{
-    const struct follow_rule *r = i->rule;
-    char *key = job_key(r, i->by, directory, file_name);
-
-    profiledb_put(profile_db(r->all->core->profile), PROFILEDB_FOLLOWS, key,
-                  strlen(key), r->directory, strlen(r->directory));
-    free(key);
-}
+#include "trust/listing.h"
 
 bool follow_job_is_foreign(const struct follow_rule *r,
                            const struct index_row *row)
 {
-    uint8_t *into = NULL;
-    char *key;
-    bool is;
+    const struct job_copy copy = {r->terms.key, row->by, row->directory,
+                                  row->file_name};
 
-    if (r->is_once || row->is_original ||
-        strcmp(row->directory, r->directory) == 0) {
+    if (r->terms.is_once || row->is_original ||
+        strcmp(row->directory, r->terms.directory) == 0) {
         return false;
     }
-    key = job_key(r, row->by, row->directory, row->file_name);
-    is = profiledb_get(profile_db(r->all->core->profile), PROFILEDB_FOLLOWS,
-                       key, strlen(key), &into, NULL) == 0 &&
-         strcmp((char *)into, r->directory) != 0;
-    free(into);
-    free(key);
-    return is;
+    return job_mark_is_for_other(profile_db(r->all->core->profile), copy,
+                                 r->terms.directory);
 }
 
 /* Demotion pauses an unfinished copy, which would fail a running job or `get`.
@@ -67,8 +41,9 @@ static bool is_in_use(const struct follows *all, const struct index_row *row)
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->is_confined && mounts_is_below(row->directory, r->directory) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (r->terms.is_confined &&
+            mounts_is_below(row->directory, r->terms.directory) &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             return true;
         }
     }

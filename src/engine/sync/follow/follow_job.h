@@ -8,10 +8,6 @@
 
 #include "engine/sync/follow/follow_rule.h"
 
-/* Record that the item's confined rule makes a job copy at this path. */
-void follow_job_note(const struct follow_item *i, const char *directory,
-                     const char *file_name);
-
 /* Whether `r` is a stored rule, and `row` a job copy of another directory. */
 bool follow_job_is_foreign(const struct follow_rule *r,
                            const struct index_row *row);

@@ -23,6 +23,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_search.h"
+#include "engine/sync/placement/rule_place.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -138,7 +139,7 @@ static void take_over(struct follows *all, struct index_row *row,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             struct follow_item *i =
                 follow_rule_item(r, row->by, row->name, true);
 
@@ -287,7 +288,7 @@ static void count_search(struct follows *all, const struct index_row *row)
     TAILQ_FOREACH(r, &all->rules, link)
     {
         struct follow_item *i =
-            follow_rule_covers(r, row->group_id, row->by, row->name)
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)
                 ? follow_rule_item(r, row->by, row->name, false)
                 : NULL;
 
@@ -322,7 +323,8 @@ static void start_search(struct follow_item *i, const struct index_row *copy)
     struct core *c = r->all->core;
     const struct background_search b = {.all = r->all,
                                         .db = profile_db(c->profile),
-                                        .moves = moves_new(r->directory, 1)};
+                                        .moves =
+                                            moves_new(r->terms.directory, 1)};
 
     add_search(b.moves, copy);
     i->search_ms = follow_rule_now_ms(r) +
@@ -331,7 +333,7 @@ static void start_search(struct follow_item *i, const struct index_row *copy)
                                             .done = search_done,
                                             .drop = search_free,
                                             .arg = mem_dup(&b, sizeof b),
-                                            .lane = r->all,
+                                            .lane = rule_place_lane,
                                             .class = DISK_NORMAL});
 }
 
@@ -343,7 +345,7 @@ static bool is_sought(const struct follow_rule *r, const struct index_row *copy)
     if (copy->is_paused && !copy->is_retired) {
         return false;
     }
-    return follow_moved_is_elsewhere(copy, r->directory) &&
+    return follow_moved_is_elsewhere(copy, r->terms.directory) &&
            !transfer_is_forbidden(copy->transfer);
 }
 
@@ -376,7 +378,8 @@ static void find_move(struct follow_item *i)
            (row = index_named_copy(x, i->name, row)) != NULL) {
         if (row->role == INDEX_FURTHER && row->pending == NULL &&
             strcmp(row->by, i->by) == 0 &&
-            follow_rule_covers(i->rule, row->group_id, row->by, row->name)) {
+            rule_terms_cover(&i->rule->terms, row->group_id, row->by,
+                             row->name)) {
             load_move(i, row);
         }
     }

@@ -26,7 +26,7 @@ const struct index_row *follow_obstacle_copy(const struct follow_item *i)
         row = index_named(i->rule->all->core->index, i->name, row);
     } while (row != NULL &&
              (row->pending != NULL || strcmp(row->by, i->by) != 0 ||
-              strcmp(row->group, i->rule->group) != 0));
+              strcmp(row->group, i->rule->terms.group) != 0));
     return row;
 }
 

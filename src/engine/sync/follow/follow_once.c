@@ -21,7 +21,7 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_survey.h"
-#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/placement/rule_place.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -55,12 +55,12 @@ static bool may_be_served(const struct index_row *row)
 /* A copy that the user has saved under another name is not the rule's. */
 static bool is_at_top(const struct follow_rule *r, const struct index_row *row)
 {
-    if (strcmp(row->directory, r->directory) != 0) {
+    if (strcmp(row->directory, r->terms.directory) != 0) {
         return false;
     }
     return row->has_own_name ||
-           follow_place_has_given(profile_db(r->all->core->profile),
-                                  r->directory, row->file_name);
+           rule_place_has_given(profile_db(r->all->core->profile),
+                                r->terms.directory, row->file_name);
 }
 
 /* Whether the first component of `relative` is the name that a rule would give
@@ -68,11 +68,11 @@ static bool is_at_top(const struct follow_rule *r, const struct index_row *row)
 static bool has_top_name(const struct follow_rule *r, const struct manifest *m,
                          const char *relative)
 {
-    char *usual = follow_place_top_name(m);
+    char *usual = rule_place_top_name(m);
     char *top = mem_strndup(relative, strcspn(relative, "/"));
     const bool has = strcmp(top, usual) == 0 ||
-                     follow_place_has_given(profile_db(r->all->core->profile),
-                                            r->directory, top);
+                     rule_place_has_given(profile_db(r->all->core->profile),
+                                          r->terms.directory, top);
 
     free(top);
     free(usual);
@@ -91,7 +91,7 @@ static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
     if (m != NULL && m->served_path == NULL) {
         is = is_at_top(r, row);
     } else if (m != NULL) { /* names on the way may be escaped */
-        is = follow_place_is_at(m, relative) && has_top_name(r, m, relative);
+        is = rule_place_is_at(m, relative) && has_top_name(r, m, relative);
     }
     manifest_free(m);
     free(name);
@@ -104,10 +104,10 @@ static bool is_in_directory(const struct follow_rule *r,
                             const struct index_row *row)
 {
     char *path = mem_join(row->directory, row->file_name);
-    const char *rest = path + strnlen(path, strlen(r->directory));
+    const char *rest = path + strnlen(path, strlen(r->terms.directory));
     bool is;
 
-    if (!mounts_is_below(path, r->directory)) {
+    if (!mounts_is_below(path, r->terms.directory)) {
         is = false;
     } else if (row->pending != NULL || *rest == '\0') {
         is = true;
@@ -169,13 +169,13 @@ static const struct follow_rule *stored_rule(const struct follow_rule *once,
 
     TAILQ_FOREACH(r, &once->all->rules, link)
     {
-        if (r->is_once || strcmp(r->key, once->key) != 0) {
+        if (r->terms.is_once || strcmp(r->terms.key, once->terms.key) != 0) {
             continue;
         }
-        if (text_equal(r->name, name) && text_equal(r->by, by)) {
+        if (text_equal(r->terms.name, name) && text_equal(r->terms.by, by)) {
             return r;
         }
-        found = r->name == NULL ? r : found;
+        found = r->terms.name == NULL ? r : found;
     }
     return found;
 }
@@ -184,7 +184,8 @@ static bool has_rule_elsewhere(const struct follow_item *i)
 {
     const struct follow_rule *stored = stored_rule(i->rule, i->by, i->name);
 
-    return stored != NULL && strcmp(stored->directory, i->rule->directory) != 0;
+    return stored != NULL &&
+           strcmp(stored->terms.directory, i->rule->terms.directory) != 0;
 }
 
 /* A stored rule updates the main copy where it lies. So a main copy here would
@@ -207,12 +208,6 @@ bool follow_once_is_secondary(const struct follow_item *i,
            (other->is_original || !other->is_away || other->is_unmounted);
 }
 
-bool follow_once_makes_job_copy(const struct follow_item *i)
-{
-    return i->rule->is_confined && !i->is_secondary &&
-           stored_rule(i->rule, i->by, i->name) == NULL;
-}
-
 /* Only a file that is gone is excused. One that was forgotten, and still lies
  * there, must be current like any other. */
 bool follow_once_is_declined(const struct follow_item *i,
@@ -223,7 +218,7 @@ bool follow_once_is_declined(const struct follow_item *i,
     char *path = follow_rule_declined_at(r->all->core, l, &ms);
     bool is = false;
 
-    if (path != NULL && mounts_is_below(path, r->directory)) {
+    if (path != NULL && mounts_is_below(path, r->terms.directory)) {
         const enum path_verdict verdict =
             path_survey_judge_file(r->start, path, ms * 1000000);
 
@@ -243,14 +238,14 @@ static bool is_lost(const struct follow_item *i, const struct index_row *held)
         transfer_is_forbidden(held->transfer)) {
         return false;
     }
-    if (r->subtree != NULL) {
+    if (r->terms.subtree != NULL) {
         return true; /* `get` restores deleted files */
     }
-    if (r->is_confined && held->state == INDEX_INCOMPLETE) {
+    if (r->terms.is_confined && held->state == INDEX_INCOMPLETE) {
         return true; /* it has not arrived, so it is not excused */
     }
     return path_verdict_is_lost(
-        path_survey_judge(r->start, held, r->is_confined));
+        path_survey_judge(r->start, held, r->terms.is_confined));
 }
 
 bool follow_once_refill(struct follow_item *i, struct index_row *held)
@@ -280,7 +275,8 @@ bool follow_once_refill(struct follow_item *i, struct index_row *held)
 static char *mark_key(const struct follow_rule *r, const char *by,
                       const char *name)
 {
-    return mem_printf("once %s %s %s/%s", r->key, by, r->directory, name);
+    return mem_printf("once %s %s %s/%s", r->terms.key, by, r->terms.directory,
+                      name);
 }
 
 /* The words of `s` as one text, for comparison; free(). */
@@ -434,7 +430,7 @@ make_exceptions(const struct file_selection *own,
 static struct file_selection *widen(const struct follow_item *i,
                                     const struct index_row *held)
 {
-    const struct file_selection *words = i->rule->words;
+    const struct file_selection *words = i->rule->terms.words;
     struct file_selection *own = transfer_choice_filter(held->transfer);
     struct file_selection *changes = NULL, *result;
 
@@ -483,11 +479,11 @@ struct file_selection *follow_once_selection(const struct follow_item *i,
         return i->needs_selection && held->transfer != NULL ? widen(i, held)
                                                             : NULL;
     }
-    if (stored == NULL && r->words != NULL) {
-        store_mark(i, r->words, r->words);
+    if (stored == NULL && r->terms.words != NULL) {
+        store_mark(i, r->terms.words, r->terms.words);
     }
     r = stored != NULL ? stored : r;
-    return r->words != NULL ? follow_rule_selection(r) : NULL;
+    return r->terms.words != NULL ? follow_rule_selection(r) : NULL;
 }
 
 /* The number of files that the rule selects, and the copy does not. If `only`
@@ -500,7 +496,7 @@ static uint32_t count_unselected(const struct follow_rule *r,
     uint32_t count;
 
     selection_add(&typed, SELECT_ONLY, only);
-    files = transfer_promise_unselected(t, r->words, typed);
+    files = transfer_promise_unselected(t, r->terms.words, typed);
     count = bitfield_count(files);
     bitfield_free(files);
     selection_clear(&typed);
@@ -517,7 +513,7 @@ static bool drops_lost_words(const struct follow_rule *r,
     bool drops = lost != NULL;
 
     for (const char *word; (word = strsep(&rest, "\n")) != NULL;) {
-        drops &= !selection_has(r->words, SELECT_ONLY, word);
+        drops &= !selection_has(r->terms.words, SELECT_ONLY, word);
     }
     free(lost);
     selection_clear(&own);
@@ -534,10 +530,10 @@ void follow_once_note_selection(struct follow_item *i,
 
     /* A copy that is being opened does not know its words yet. */
     if (!row->is_directory || t == NULL || transfer_is_opening(t) ||
-        (i->rule->is_confined && !is_in_directory(i->rule, row))) {
+        (i->rule->terms.is_confined && !is_in_directory(i->rule, row))) {
         return;
     }
-    broken = transfer_promise_error(t, i->promise, i->rule->words);
+    broken = transfer_promise_error(t, i->promise, i->rule->terms.words);
     if (broken == NULL) {
         selection_clear(&i->promise);
         transfer_promise_note(&i->promise, t);
@@ -562,7 +558,7 @@ static enum follow_state judge_selection(struct follow_item *i,
     if (t == NULL) {
         return state;
     }
-    word_check_add_item(r->check, transfer_manifest(t));
+    word_check_add_item(r->terms.check, transfer_manifest(t));
     if (count_unselected(r, t, NULL) == 0 && !drops_lost_words(r, t)) {
         return state;
     }
@@ -570,7 +566,7 @@ static enum follow_state judge_selection(struct follow_item *i,
         i->needs_selection = true;
         return FOLLOW_WANTED;
     }
-    broken = transfer_promise_error(t, i->promise, r->words);
+    broken = transfer_promise_error(t, i->promise, r->terms.words);
     if (broken != NULL) {
         free(i->why);
         i->why = broken;
@@ -631,14 +627,15 @@ enum follow_state follow_once_judge(struct follow_item *i,
         follow_once_note_selection(i, held);
     }
     if (held->is_original) {
-        return r->is_confined && state == FOLLOW_DONE ? judge_original(i, facts)
-                                                      : state;
+        return r->terms.is_confined && state == FOLLOW_DONE
+                   ? judge_original(i, facts)
+                   : state;
     }
     if (state == FOLLOW_REMOVED && transfer_is_forbidden(held->transfer)) {
         mem_set_string(&i->why, transfer_reason(held->transfer));
         return FOLLOW_DAMAGED; /* it cannot be reached, but was not deleted */
     }
-    if (state == FOLLOW_REMOVED && r->is_confined && held->is_directory &&
+    if (state == FOLLOW_REMOVED && r->terms.is_confined && held->is_directory &&
         !has_had_all(facts)) {
         free(i->why);
         i->why = mem_printf(

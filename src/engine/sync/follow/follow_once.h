@@ -27,10 +27,6 @@ bool follow_once_is_secondary(const struct follow_item *i,
                               const struct listing *l,
                               const struct index_row *held);
 
-/* Whether a new copy for the item is a job copy (follow_job.h). It is not if it
- * only replaces one that a stored rule has been updating. */
-bool follow_once_makes_job_copy(const struct follow_item *i);
-
 /* Whether the user has removed this single file from the rule's directory. */
 bool follow_once_is_declined(const struct follow_item *i,
                              const struct listing *l);

@@ -57,12 +57,6 @@ void follow_order_fail(struct follow_item *i, enum follow_state state,
     timer_start(r->all->soon, 0);
 }
 
-void follow_order_ask_consent(struct follow_item *i)
-{
-    follow_order_fail(i, FOLLOW_HIDDEN,
-                      _(obstacle_type(OBSTACLE_HIDDEN)->sentence));
-}
-
 /* A copy that takes over gets the selection of the old one, unless the rule has
  * its own. */
 static struct file_selection *read_moved_selection(const struct follow_item *i)
@@ -93,13 +87,13 @@ static struct file_selection *choose_selection(const struct follow_item *i,
         return NULL;
     }
     if (held == NULL && i->moved_directory != NULL &&
-        (r->is_once || r->words == NULL)) {
+        (r->terms.is_once || r->terms.words == NULL)) {
         return read_moved_selection(i);
     }
-    if (r->is_once && f->is_directory) {
+    if (r->terms.is_once && f->is_directory) {
         return follow_once_selection(i, held);
     }
-    if (r->words == NULL && !i->needs_selection) {
+    if (r->terms.words == NULL && !i->needs_selection) {
         return NULL;
     }
     changes = follow_rule_selection(r);
@@ -119,13 +113,12 @@ static bool has_met_edit(const struct follow_item *i, int code)
     if (code != P2P_EVERIFY && code != P2P_EEXIST) {
         return false;
     }
-    return !i->rule->is_once && i->needs_selection && row != NULL &&
+    return !i->rule->terms.is_once && i->needs_selection && row != NULL &&
            row->state == INDEX_DAMAGED;
 }
 
 static void note_end(struct follow_item *i, int code, const char *why)
 {
-    i->rule->is_counted &= code == 0;
     i->failure = code;
     i->is_stuck &= code != 0;
     i->may_adopt &= code != 0;
@@ -142,13 +135,39 @@ static void on_result(void *item, struct request_result result)
 {
     struct follow_item *i = item;
 
-    follow_rule_release_request(i);
-    if (result.is_superseded) {
-        i->rule->is_counted = false;
-    } else {
+    i->request = NULL;
+    i->cost = result.cost;
+    i->is_skipped = result.is_skipped;
+    if (result.is_skipped) {
+        i->state = FOLLOW_DONE;
+    } else if (result.needs_consent) {
+        follow_order_fail(i, FOLLOW_HIDDEN,
+                          _(obstacle_type(OBSTACLE_HIDDEN)->sentence));
+    }
+    if (!result.is_superseded) {
         note_end(i, has_met_edit(i, result.code) ? 0 : result.code, result.why);
     }
     follow_rule_touch(i);
+}
+
+static struct rule_demand make_demand(struct follow_item *i,
+                                      const struct catalog_file *f,
+                                      const struct index_row *held)
+{
+    struct rule_terms *terms = &i->rule->terms;
+    const bool may_be_hidden = f->is_directory || i->name[0] == '.';
+
+    return (struct rule_demand){
+        .terms = terms,
+        .on_result = on_result,
+        .owner = i,
+        .cost = i->cost,
+        .replaced_size = held != NULL ? held->chosen_size : 0,
+        .has_place = held != NULL || i->moved_directory != NULL,
+        .is_moved = i->moved_directory != NULL,
+        .may_adopt = i->may_adopt,
+        .tallies =
+            terms->words != NULL || (may_be_hidden && !terms->takes_hidden)};
 }
 
 /* The caller clears the result's `filter`. */
@@ -159,23 +178,22 @@ static struct copy_request make_request(struct follow_item *i,
     const struct follow_rule *r = i->rule;
     struct copy_request w = {
         .filter = choose_selection(i, f, held),
-        .group = r->group,
+        .group = r->terms.group,
         .words = i->name,
-        .directory = r->directory,
+        .directory = r->terms.directory,
         /* Adopt an existing copy only if its update was refused: adopting would
          * bring back files that the user has deleted. */
         .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
         .updates_original = r->updates_original,
-        .takes_hidden = r->takes_hidden,
+        .takes_hidden = r->terms.takes_hidden,
         .source = SOURCE_RULE,
         .target = TARGET_MAIN,
         .is_paused = follow_accepted_is_paused(i),
-        .on_result = on_result,
-        .owner = i,
+        .rule = make_demand(i, f, held),
         /* What a folder lacks that is new to us has never arrived there. */
-        .restores = r->is_confined && held == NULL};
+        .restores = r->terms.is_confined && held == NULL};
 
-    if (r->is_confined) {
+    if (r->terms.is_confined) {
         w.target = i->is_secondary ? TARGET_EXACT_SECONDARY : TARGET_EXACT;
     }
     if (held != NULL) {
@@ -193,23 +211,6 @@ static struct copy_request make_request(struct follow_item *i,
     return w;
 }
 
-/* The manifest of `held`, if the order only changes its selection; else NULL.
- * Such an order does not pass through follow_admit.c. */
-static const struct manifest *find_reselected(const struct follow_item *i,
-                                              const struct copy_request *w,
-                                              const struct index_row *held)
-{
-    struct core *c = i->rule->all->core;
-    const struct transfer *t;
-
-    if (w->filter == NULL || held == NULL ||
-        memcmp(held->hash, i->hash, INDEX_HASH) != 0) {
-        return NULL;
-    }
-    t = transfer_of(c, index_find(c->index, &held->key));
-    return t != NULL ? transfer_manifest(t) : NULL;
-}
-
 static bool is_for_same_copy(const struct follow_item *a,
                              const struct follow_item *b)
 {
@@ -218,7 +219,7 @@ static bool is_for_same_copy(const struct follow_item *a,
         return false;
     }
     return !a->is_secondary ||
-           strcmp(a->rule->directory, b->rule->directory) == 0;
+           strcmp(a->rule->terms.directory, b->rule->terms.directory) == 0;
 }
 
 /* If two rules ask for one copy, the later selection wins. Otherwise they would
@@ -239,55 +240,28 @@ static void overrule_others(const struct follow_item *i)
     }
 }
 
-static bool submit(struct follow_item *i, const struct copy_request *w,
-                   const struct catalog_file *f, struct err *e)
-{
-    overrule_others(i);
-    i->request = local_copies_enqueue(i->rule->all->core, w, f, e);
-    return i->request != NULL;
-}
-
-static void note_order(struct follow_item *i, const struct catalog_file *f,
-                       const struct index_row *held)
-{
-    struct follow_rule *r = i->rule;
-
-    i->state = FOLLOW_COMING;
-    i->awaits_list =
-        r->words != NULL ||
-        (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
-    i->is_update = held != NULL || i->moved_directory != NULL;
-    i->held_size = held != NULL ? held->chosen_size : 0;
-    i->needs_look = false; /* the download examines each file */
-    i->due_ms = 0;
-    r->used += i->cost;
-    r->progress_ms = follow_rule_now_ms(r);
-}
-
 static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
     struct copy_request w = make_request(i, f, held);
-    const struct manifest *m = find_reselected(i, &w, held);
+    const bool reselects = w.filter != NULL && held != NULL &&
+                           memcmp(held->hash, i->hash, INDEX_HASH) == 0;
     struct err e = {0};
 
-    if (m != NULL && held->lacks_consent && !r->takes_hidden &&
-        hidden_consent_needs_consent(m, r->words)) {
-        follow_order_ask_consent(i);
-    } else if (!submit(i, &w, f, &e)) {
-        follow_order_fail(i, FOLLOW_FAILED, e.text);
-    } else {
-        note_order(i, f, held);
-    }
-    if (m != NULL && i->state == FOLLOW_COMING) {
-        const struct choice_sum sum = selection_sum_excluded(r->words, m);
-
-        word_check_add_item(r->check, m);
-        follow_rule_count_excluded(i, sum.files, sum.bytes);
-        r->may_unpark |= transfer_state(held->transfer) == TRANSFER_WAITING;
-    }
+    r->may_unpark |= reselects && held->transfer != NULL &&
+                     transfer_state(held->transfer) == TRANSFER_WAITING;
+    overrule_others(i);
+    i->request = local_copies_enqueue(r->all->core, &w, f, &e);
     selection_clear(&w.filter);
+    if (i->request == NULL) {
+        follow_order_fail(i, FOLLOW_FAILED, e.text);
+        return;
+    }
+    i->state = FOLLOW_COMING;
+    i->needs_look = false; /* the download examines each file */
+    i->due_ms = 0;
+    r->progress_ms = follow_rule_now_ms(r);
 }
 
 static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
@@ -374,7 +348,7 @@ void follow_order_begin_version(struct follow_item *i,
 
 struct index_row *follow_order_row(const struct follow_item *i)
 {
-    return i->rule->is_confined
+    return i->rule->terms.is_confined
                ? follow_once_row(i)
                : index_wanted(i->rule->all->core->index, i->hash);
 }

@@ -23,8 +23,6 @@ void follow_order_begin_version(struct follow_item *i,
  * FOLLOW_FAILED schedules a retry, with exponential backoff. */
 void follow_order_fail(struct follow_item *i, enum follow_state state,
                        const char *why);
-/* Put the item into FOLLOW_HIDDEN: it needs --hidden. */
-void follow_order_ask_consent(struct follow_item *i);
 
 /* The copy of the item's version that the rule is concerned with, or else its
  * pending download, or NULL. */

@@ -13,7 +13,7 @@
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/status.h"
@@ -50,7 +50,7 @@ static char *why_stalled(const struct follow_item *i,
 
 static const struct catalog *catalog_of(const struct follow_item *i)
 {
-    return filelist_loaded(i->rule->all->core->files, i->rule->group);
+    return filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
 }
 
 /* The item's version in the catalog, or NULL. */
@@ -88,8 +88,9 @@ static char *former_place(const struct follow_item *i)
         return NULL;
     }
     l = catalog_listing(f);
-    row = r->is_confined ? follow_once_copy(r, &l)
-                         : follow_examine_main_copy(r->all->core->index, &l);
+    row = r->terms.is_confined
+              ? follow_once_copy(r, &l)
+              : follow_examine_main_copy(r->all->core->index, &l);
     if (row == NULL) {
         return follow_rule_declined_at(r->all->core, &l, &(int64_t){0});
     }
@@ -100,13 +101,13 @@ static char *former_place(const struct follow_item *i)
 /* The advice names a destination, since `get` uses the current directory. */
 static char *why_removed(const struct follow_item *i)
 {
-    const char *group = i->rule->group;
+    const char *group = i->rule->terms.group;
     char *operand = follow_reason_operand(i);
     char *place = former_place(i);
     char *command, *why;
 
     if (place == NULL) {
-        place = mem_printf("%s/", i->rule->directory);
+        place = mem_printf("%s/", i->rule->terms.directory);
     }
     command = status_inline(status_command("get", group[0] == '-' ? "--" : "",
                                            group, operand, place, NULL));
@@ -123,19 +124,22 @@ static char *why_no_room(const struct follow_item *i)
     const struct follow_rule *r = i->rule;
     char size[UNITS_TEXT], max[UNITS_TEXT], trash[UNITS_TEXT];
     char *command, *text;
-    char *why = mem_printf(_("its %s would pass --max %s"),
-                           units_size(i->cost, size), units_size(r->max, max));
+    char *why =
+        mem_printf(_("its %s would pass --max %s"), units_size(i->cost, size),
+                   units_size(r->terms.budget.max, max));
 
-    if (r->trash == 0 || r->used + i->cost > r->max + r->trash) {
+    if (r->terms.budget.trash == 0 ||
+        r->terms.budget.used + i->cost >
+            r->terms.budget.max + r->terms.budget.trash) {
         return why;
     }
-    command =
-        status_inline(status_command("trash", "--empty", r->directory, NULL));
+    command = status_inline(
+        status_command("trash", "--empty", r->terms.directory, NULL));
     text =
         mem_printf(_("%s, of which the trash takes %s; %s frees that space, "
                      "except for your own edits, last copies, and files that "
                      "--keep or a ransomware alarm protects"),
-                   why, units_size(r->trash, trash), command);
+                   why, units_size(r->terms.budget.trash, trash), command);
     free(command);
     free(why);
     return text;
@@ -236,7 +240,7 @@ char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)
     size_t cursor = 0;
     unsigned count = 0;
     char *text =
-        r->subtree != NULL ? find_common_reason(r, with_removed) : NULL;
+        r->terms.subtree != NULL ? find_common_reason(r, with_removed) : NULL;
     char *why, *longer;
 
     if (text != NULL) {
@@ -280,10 +284,10 @@ char *follow_reason_of_void_get(const struct follow_rule *r)
 {
     char *directory, *word, *text;
 
-    if (r->subtree == NULL || r->typed_only == NULL || !skips_all(r)) {
+    if (r->terms.subtree == NULL || r->typed_only == NULL || !skips_all(r)) {
         return NULL;
     }
-    directory = follow_subtree_name(r->subtree);
+    directory = served_subtree_name(r->terms.subtree);
     word = mem_strndup(r->typed_only, strcspn(r->typed_only, "\n"));
     text = mem_printf(_("%s has no file that matches '%s'; "
                         "'contents' shows what is in it"),

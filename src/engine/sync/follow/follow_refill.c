@@ -123,7 +123,7 @@ static void on_looked(void *arg, enum path_verdict state, const char *why)
 
 static bool is_refilled(const struct refill *f, const struct follow_rule *r)
 {
-    return !r->is_once && strcmp(r->directory, f->directory) == 0;
+    return !r->terms.is_once && strcmp(r->terms.directory, f->directory) == 0;
 }
 
 static bool is_of_rule(const struct refill *f, const struct index_row *row)
@@ -144,8 +144,8 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
     {
         if (is_refilled(f, r) &&
             mounts_is_below(row->directory, f->directory) &&
-            strcmp(r->group, row->group) == 0 &&
-            (r->name == NULL || strcmp(r->name, row->name) == 0)) {
+            strcmp(r->terms.group, row->group) == 0 &&
+            (r->terms.name == NULL || strcmp(r->terms.name, row->name) == 0)) {
             return true;
         }
     }

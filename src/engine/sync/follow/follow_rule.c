@@ -22,8 +22,8 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/path_check/path_survey.h"
-#include "engine/sync/follow/follow_known.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/listed_files.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/word_check.h"
 #include "msgq/status.h"
@@ -34,24 +34,19 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-const char *follow_rule_group_id(const struct follow_rule *r)
-{
-    return strchr(r->key, '/') + 1;
-}
-
 struct group *follow_rule_group(struct follow_rule *r)
 {
     struct core *c = r->all->core;
-    struct group *g = group_find(c, r->group);
+    struct group *g = group_find(c, r->terms.group);
     size_t cursor = 0;
 
-    while (g == NULL || strcmp(group_key(g), r->key) != 0) {
+    while (g == NULL || strcmp(group_key(g), r->terms.key) != 0) {
         if ((g = map_next(c->groups, &cursor, NULL, NULL)) == NULL) {
             return NULL;
         }
     }
     if (cursor > 0) {
-        mem_set_string(&r->group, group_name(g));
+        mem_set_string(&r->terms.group, group_name(g));
     }
     return g;
 }
@@ -65,18 +60,8 @@ bool follow_rule_is_mine(const struct follow_rule *r)
 {
     const char *user = profile_user_id(r->all->core->profile);
 
-    return user != NULL && strncmp(r->key, user, strcspn(r->key, "/")) == 0;
-}
-
-bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
-                        const char *by, const char *name)
-{
-    const char *id = follow_rule_group_id(r);
-
-    return strncmp(group_id, id, strlen(id)) == 0 &&
-           follow_subtree_covers(r->subtree, by, name) &&
-           (r->name == NULL ||
-            (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
+    return user != NULL &&
+           strncmp(r->terms.key, user, strcspn(r->terms.key, "/")) == 0;
 }
 
 bool follow_rule_names_item(const struct follows *all,
@@ -86,10 +71,10 @@ bool follow_rule_names_item(const struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        const bool is_stored = !r->is_once && follow_rule_is_mine(r);
+        const bool is_stored = !r->terms.is_once && follow_rule_is_mine(r);
 
-        if (is_stored && r->name != NULL &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (is_stored && r->terms.name != NULL &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             return true;
         }
     }
@@ -110,8 +95,8 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
         snprintf(i->by, sizeof i->by, "%s", by);
         memcpy(i->name, name, strlen(name) + 1);
         map_put_text(r->items, key, i);
-        i->wait = follow_waits_acquire(&r->all->waits, follow_rule_group_id(r),
-                                       by, name);
+        i->wait = follow_waits_acquire(
+            &r->all->waits, rule_terms_group_id(&r->terms), by, name);
     }
     free(key);
     return i;
@@ -126,16 +111,6 @@ void follow_rule_touch(struct follow_item *i)
     }
 }
 
-void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
-                                uint64_t bytes)
-{
-    if (i->awaits_list) {
-        i->rule->excluded_files += files;
-        i->rule->excluded_size += bytes;
-    }
-    i->awaits_list = false;
-}
-
 bool follow_rule_has_order(const struct follow_item *i)
 {
     return i->request != NULL;
@@ -147,35 +122,17 @@ struct follow_item *follow_rule_requesting(struct follow_rule *r,
     struct follow_item *i = NULL;
 
     if (map_count(r->items) > 0 &&
-        (r->name == NULL || strcmp(r->name, name) == 0)) {
+        (r->terms.name == NULL || strcmp(r->terms.name, name) == 0)) {
         i = follow_rule_item(r, by, name, false);
     }
     return i != NULL && follow_rule_has_order(i) ? i : NULL;
-}
-
-void follow_rule_watch_request(struct follow_item *i, struct follow_item **slot)
-{
-    if (i->admission_slot != NULL) {
-        *i->admission_slot = NULL;
-    }
-    i->admission_slot = slot;
-    if (slot != NULL) {
-        *slot = i;
-    }
-}
-
-void follow_rule_release_request(struct follow_item *i)
-{
-    i->request = NULL;
-    follow_rule_watch_request(i, NULL);
 }
 
 void follow_rule_cancel_order(struct follow_item *i)
 {
     if (follow_rule_has_order(i)) {
         local_copies_cancel(i->request);
-        follow_rule_release_request(i);
-        i->rule->is_counted = false;
+        i->request = NULL;
     }
 }
 
@@ -207,13 +164,14 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
     struct follow_rule *r = mem_calloc(1, sizeof *r);
 
     r->all = all;
-    r->key = mem_strdup(key);
-    r->group = mem_strdup(group);
-    r->by = mem_strdup(by);
-    r->name = mem_strdup(name);
+    r->terms.key = mem_strdup(key);
+    r->terms.group = mem_strdup(group);
+    r->terms.by = mem_strdup(by);
+    r->terms.name = mem_strdup(name);
     r->items = map_new();
     TAILQ_INIT(&r->dirty);
     TAILQ_INSERT_TAIL(&all->rules, r, link);
+    local_copies_add_rule(all->core, &r->terms);
     timer_start(all->soon, 0);
     return r;
 }
@@ -234,18 +192,18 @@ void follow_rule_free(struct follow_rule *r)
     TAILQ_REMOVE(&r->all->rules, r, link);
     follow_rule_drop_items(r);
     map_free(r->items, NULL);
-    follow_known_unref(r->known);
+    local_copies_remove_rule(r->all->core, &r->terms);
     path_survey_free(r->start);
-    follow_subtree_free(r->subtree);
-    free(r->key);
-    free(r->group);
-    free(r->by);
-    free(r->name);
-    free(r->directory);
+    served_subtree_free(r->terms.subtree);
+    free(r->terms.key);
+    free(r->terms.group);
+    free(r->terms.by);
+    free(r->terms.name);
+    free(r->terms.directory);
     free(r->typed_only);
     free(r->typed_exclude);
-    word_check_end(&r->check, r->all->core, (struct word_report){0});
-    selection_clear(&r->words);
+    word_check_end(&r->terms.check, r->all->core, (struct word_report){0});
+    selection_clear(&r->terms.words);
     free(r);
 }
 
@@ -257,8 +215,9 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
 
     selection_add(&changes, SELECT_ONLY, only);
     selection_add(&changes, SELECT_EXCLUDE, exclude);
-    r->words = selection_merge(model != NULL ? model->words : NULL, changes);
-    r->has_new_selection = changes != NULL || r->words != NULL ||
+    r->terms.words =
+        selection_merge(model != NULL ? model->terms.words : NULL, changes);
+    r->has_new_selection = changes != NULL || r->terms.words != NULL ||
                            (model != NULL && model->has_new_selection);
     selection_clear(&changes);
 }
@@ -269,7 +228,7 @@ struct file_selection *follow_rule_selection(const struct follow_rule *r)
 
     selection_add(&changes, SELECT_EXCLUDE, "");
     selection_add(&changes, SELECT_ONLY, "");
-    selection_append(&changes, r->words);
+    selection_append(&changes, r->terms.words);
     return changes;
 }
 
@@ -299,26 +258,27 @@ static bool has(struct core *c, char *key)
 
 static char *rule_key(const struct follow_rule *r)
 {
-    return r->name != NULL ? mem_printf("rule %s %s %s", r->key, r->by, r->name)
-                           : mem_printf("rule %s", r->key);
+    return r->terms.name != NULL ? mem_printf("rule %s %s %s", r->terms.key,
+                                              r->terms.by, r->terms.name)
+                                 : mem_printf("rule %s", r->terms.key);
 }
 
 void follow_rule_store(const struct follow_rule *r)
 {
-    const char *const texts[] = {r->key, r->group, r->by, r->name,
-                                 r->directory};
+    const char *const texts[] = {r->terms.key, r->terms.group, r->terms.by,
+                                 r->terms.name, r->terms.directory};
     struct buf value;
 
     buf_init(&value, PACK_MAX);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         pack_text(&value, texts[i]);
     }
-    pack_number(&value, r->max);
+    pack_number(&value, r->terms.budget.max);
     pack_number(&value, r->goal);
-    pack_number(&value, r->takes_hidden);
+    pack_number(&value, r->terms.takes_hidden);
     pack_number(&value, r->updates_original);
-    pack_number(&value, r->keeps_deleted);
-    selection_pack(&value, r->words);
+    pack_number(&value, r->terms.keeps_deleted);
+    selection_pack(&value, r->terms.words);
     pack_number(&value, r->has_new_selection);
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -373,13 +333,13 @@ static void on_stored(void *arg, const struct profiledb_row *row)
         return;
     }
     r = follow_rule_new(all, key, group, by, name);
-    r->directory = mem_strdup(directory);
-    r->max = max;
+    r->terms.directory = mem_strdup(directory);
+    r->terms.budget.max = max;
     r->goal = (uint32_t)goal;
-    r->takes_hidden = takes_hidden;
+    r->terms.takes_hidden = takes_hidden;
     r->updates_original = updates_original;
-    r->keeps_deleted = keeps_deleted;
-    r->words = selection_parse(words);
+    r->terms.keeps_deleted = keeps_deleted;
+    r->terms.words = selection_parse(words);
     r->has_new_selection = has_new_selection;
 }
 

@@ -16,6 +16,7 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/follow/follow_decide.h"
 #include "engine/sync/follow/follow_waits.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "trust/listing.h"
 
 struct follow_item {
@@ -24,10 +25,8 @@ struct follow_item {
     enum follow_state state;
     struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
-    struct open_request *request;        /* its download; or NULL */
-    struct follow_item **admission_slot; /* see follow_rule_watch_request() */
-    uint64_t cost;                       /* bytes counted against --max */
-    uint64_t held_size; /* size of the copy that the update replaces */
+    struct open_request *request; /* its download; or NULL */
+    uint64_t cost;                /* bytes counted against --max */
     /* When the item became FOLLOW_WANTED, and when to examine it again (0: not
      * scheduled). */
     int64_t since_ms, due_ms;
@@ -57,11 +56,10 @@ struct follow_item {
     unsigned refills;
     bool was_main, is_secondary, was_widened;
     struct file_selection *promise; /* see transfer_promise.h; or NULL */
-    bool is_dirty, is_update, is_told;
-    bool needs_look;  /* --once must check the copy on disk first */
-    bool may_adopt;   /* it was listed when --adopt was given */
-    bool awaits_list; /* its manifest may yet show hidden or excluded files */
-    bool is_skipped;  /* the selection excludes this whole version */
+    bool is_dirty, is_told;
+    bool needs_look;      /* --once must check the copy on disk first */
+    bool may_adopt;       /* it was listed when --adopt was given */
+    bool is_skipped;      /* the selection excludes this whole version */
     bool needs_selection; /* the copy lacks the rule's new selection */
     bool is_stuck; /* two downloads have failed, and none has succeeded since */
     int failure;   /* result code of its last download */
@@ -72,24 +70,15 @@ struct follow_item {
 struct follow_rule {
     TAILQ_ENTRY(follow_rule) link;
     struct follows *all;
-    char *key, *group; /* group_key(), and the group's last known name */
-    char *by, *name;   /* the item's author and name; NULL: the whole group */
-    char *directory;
-    struct file_selection *words; /* --only and --exclude; or NULL */
-    bool has_new_selection;       /* some copies do not have `words` yet */
-    uint64_t max;                 /* --max in bytes; 0: no limit */
+    struct rule_terms terms;
+    bool has_new_selection; /* some copies do not have `words` yet */
     /* The number of --copies, or 0. */
     uint32_t goal;
-    bool takes_hidden;
-    bool keeps_deleted;    /* --keep, for copies without their own setting */
     bool updates_original; /* names one of the user's own items to update */
     bool is_leaving;       /* the user has asked to leave or delete its group */
-    bool is_once;
     /* With --once, the request that is answered when the rule ends; or 0. */
     uint64_t request;
-    struct path_survey *start;      /* with --once, else NULL */
-    bool is_confined;               /* it has --once and --into */
-    struct follow_subtree *subtree; /* for `get` of a directory; else NULL */
+    struct path_survey *start; /* with --once, else NULL */
     /* If a screen has made that request, else NULL; follows.c frees it. */
     struct follow_accepted *accepted;
     bool needs_stored_list; /* to show such files while the tracker is away */
@@ -97,22 +86,17 @@ struct follow_rule {
 
     /* The reply to `follow` waits briefly for manifests (follow_answer.h). */
     struct follow_answer *answer; /* NULL once it is sent */
-    uint32_t excluded_files;      /* in the manifests received so far */
-    uint64_t excluded_size;
-    struct word_check *check; /* checks --only and --exclude; or NULL */
-    char *typed_only;         /* the command's --only; or NULL */
-    char *typed_exclude;      /* the command's --exclude; or NULL */
+    char *typed_only;             /* the command's --only; or NULL */
+    char *typed_exclude;          /* the command's --exclude; or NULL */
     /* The new selection may resume a download that waits for disk space. */
     bool may_unpark;
 
     struct map *items; /* `by` and name, joined -> follow_item */
     /* Items that are waiting to be examined. */
     TAILQ_HEAD(, follow_item) dirty;
-    uint64_t used;  /* upper bound of the bytes counted against --max */
-    uint64_t trash; /* the trash's part of `used` at the last count */
-    /* Whether `used` needs no recount; whether the whole catalog has been
-     * scanned; whether a request for the file list is in flight. */
-    bool is_counted, is_walked, is_asking;
+    /* Whether the whole catalog has been scanned; whether a request for the
+     * file list is in flight. */
+    bool is_walked, is_asking;
     /* A file has left the catalog. A dropped entry has no valid `by`, so every
      * item must be checked. */
     bool has_dropped;
@@ -126,9 +110,6 @@ struct follow_rule {
     /* When the last list request ended; the backoff between such requests; when
      * a download was last wanted or making progress. */
     int64_t listed_ms, ask_pause_ms, progress_ms;
-    struct follow_known *known; /* cached for follow_admit.c; or NULL */
-    int64_t known_ms;
-    int64_t recount_ms; /* earliest time to measure kept files again */
 };
 
 /* All rules of the engine. */
@@ -176,20 +157,12 @@ struct group *follow_rule_group(struct follow_rule *r);
 /* The time of the rule's loop. */
 int64_t follow_rule_now_ms(const struct follow_rule *r);
 
-/* The group's part of `r->key`, which begins the id that listings have. */
-const char *follow_rule_group_id(const struct follow_rule *r);
-
 /* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);
 
 /* Whether the user has a stored rule for just the item of `row`. */
 bool follow_rule_names_item(const struct follows *all,
                             const struct index_row *row);
-
-/* Whether the rule is for this item or for its whole group. `group_id` is the
- * id that listings have. */
-bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
-                        const char *by, const char *name);
 
 /* An item that the user has removed is "declined": rules do not download it
  * again. This is stored only for groups that were ever followed, which
@@ -223,24 +196,10 @@ bool follow_rule_has_order(const struct follow_item *i);
 struct follow_item *follow_rule_requesting(struct follow_rule *r,
                                            const char *by, const char *name);
 
-/* For a job that checks that download: `*slot` is the item until the download
- * ends, and then NULL. A NULL `slot` only clears the previous one. */
-void follow_rule_watch_request(struct follow_item *i,
-                               struct follow_item **slot);
-
-/* That download has ended. */
-void follow_rule_release_request(struct follow_item *i);
-
 /* Cancel that download if it is pending. A running one goes on by itself. */
 void follow_rule_cancel_order(struct follow_item *i);
 /* Free the item, and cancel its pending download. */
 void follow_rule_drop_item(struct follow_item *i);
 void follow_rule_drop_items(struct follow_rule *r);
-
-/* Call when the item's manifest has arrived. Adds the files and bytes that the
- * selection excludes to the rule's totals, if the item has `awaits_list`, and
- * clears that flag. */
-void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
-                                uint64_t bytes);
 
 #endif /* P2P_ENGINE_FOLLOW_RULE_H */

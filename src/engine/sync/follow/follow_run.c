@@ -13,11 +13,10 @@
 #include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_job.h"
-#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/placement/listed_files.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
-#include "engine/sync/follow/follow_room.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -34,9 +33,6 @@ enum {
     LOOKS_MAX = 64,   /* concurrent disk checks for --once */
     RESUME_MS = 8000, /* first delay for resuming a failed transfer; doubles */
     RESUME_DOUBLINGS = 8,
-    /* Lifetime of a follow_known snapshot; short, so that a retry gets a new
-     * one. */
-    KNOWN_MS = 1000,
     /* Other members see a download only once it runs, so a rule with --copies
      * starts only about this much at a time. */
     VOLUNTEER_FILES = 32,
@@ -47,20 +43,20 @@ enum {
 
 static void touch_file(struct follow_rule *r, const struct catalog_file *f)
 {
-    if (r->name != NULL && strcmp(r->name, f->name) != 0) {
+    if (r->terms.name != NULL && strcmp(r->terms.name, f->name) != 0) {
         return;
     }
     if (f->is_dropped) {
         r->has_dropped = true;
         return;
     }
-    if (!follow_subtree_covers(r->subtree, f->by, f->name)) {
+    if (!served_subtree_covers(r->terms.subtree, f->by, f->name)) {
         return;
     }
     if (f->is_directory) { /* notifies the user if it continues an orphan */
-        (void)continuation_held(r->all->core, r->group, f);
+        (void)continuation_held(r->all->core, r->terms.group, f);
     }
-    if (r->by == NULL || strcmp(r->by, f->by) == 0) {
+    if (r->terms.by == NULL || strcmp(r->terms.by, f->by) == 0) {
         follow_rule_touch(follow_rule_item(r, f->by, f->name, true));
     }
 }
@@ -78,7 +74,7 @@ static void read_changes(struct follow_rule *first, struct catalog *k)
         f = catalog_next_changed(k, CATALOG_FOR_FOLLOW);
         TAILQ_FOREACH(r, &first->all->rules, link)
         {
-            if (strcmp(r->key, first->key) != 0) {
+            if (strcmp(r->terms.key, first->terms.key) != 0) {
                 continue;
             }
             r->is_walked &= !is_new;
@@ -96,7 +92,7 @@ static void walk(struct follow_rule *r, const struct catalog *k)
     size_t cursor = 0;
 
     r->is_walked = true;
-    (void)follow_room_count(r);
+    (void)local_copies_count_used(r->all->core, &r->terms);
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         follow_rule_touch(i);
     }
@@ -104,7 +100,7 @@ static void walk(struct follow_rule *r, const struct catalog *k)
         touch_file(r, f);
     }
     for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
-        i->needs_look = r->is_once;
+        i->needs_look = r->terms.is_once;
         i->needs_selection |= r->has_new_selection;
     }
 }
@@ -118,7 +114,7 @@ static void note_selected(struct follow_rule *r)
         i = map_next(r->items, &cursor, NULL, NULL);
     } while (i != NULL && (!i->needs_selection || i->is_skipped));
     r->has_new_selection = i != NULL;
-    if (i == NULL && !r->is_once) {
+    if (i == NULL && !r->terms.is_once) {
         follow_rule_store(r);
     }
 }
@@ -135,18 +131,9 @@ void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
     }
 }
 
-void follow_run_expire_known(struct follow_rule *r)
-{
-    if (follow_rule_now_ms(r) - r->known_ms >= KNOWN_MS ||
-        map_count(r->items) == 0) {
-        follow_known_unref(r->known);
-        r->known = NULL;
-    }
-}
-
 void follow_run_changes(struct follow_rule *r)
 {
-    struct catalog *k = filelist_catalog(r->all->core->files, r->group);
+    struct catalog *k = filelist_catalog(r->all->core->files, r->terms.group);
     struct follow_item *i;
 
     read_changes(r, k);
@@ -167,7 +154,8 @@ void follow_run_changes(struct follow_rule *r)
     } else if (r->has_new_selection) {
         note_selected(r);
     }
-    follow_run_expire_known(r);
+    rule_terms_expire(&r->terms, map_count(r->items) > 0 ? follow_rule_now_ms(r)
+                                                         : INT64_MAX);
 }
 
 /* Apply the rule's --keep to a copy that has no such setting yet, even if `get`
@@ -195,28 +183,28 @@ void follow_run_on_row(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
-        if (!r->is_confined &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (!r->terms.is_confined &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             struct follow_item *i = follow_rule_item(
                 r, row->by, row->name,
                 is_gone || row->needs_details ||
                     follow_examine_is_checking(row) ||
                     (row->is_paused && row->state == INDEX_INCOMPLETE));
 
-            if (r->updates_original && !r->is_once && !is_gone &&
+            if (r->updates_original && !r->terms.is_once && !is_gone &&
                 original_is_mine(r->all->core, row) &&
-                strcmp(r->directory, row->directory) != 0) {
-                mem_set_string(&r->directory, row->directory);
+                strcmp(r->terms.directory, row->directory) != 0) {
+                mem_set_string(&r->terms.directory, row->directory);
                 follow_rule_store(r);
             }
-            if (r->keeps_deleted && !is_gone) {
+            if (r->terms.keeps_deleted && !is_gone) {
                 pass_keeping(r, row);
             }
-            r->is_counted &= !is_gone || row->pending != NULL;
+            r->terms.budget.is_counted &= !is_gone || row->pending != NULL;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
-                r->used += row->chosen_size;
+                r->terms.budget.used += row->chosen_size;
             }
-            if (i != NULL && r->is_once && !is_gone) {
+            if (i != NULL && r->terms.is_once && !is_gone) {
                 follow_once_note_selection(i, row);
             }
             follow_rule_touch(i);
@@ -233,8 +221,8 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
     {
         struct follow_item *i;
 
-        if (!r->is_confined ||
-            !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (!r->terms.is_confined ||
+            !rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             continue;
         }
         i = follow_rule_item(r, row->by, row->name, true);
@@ -242,11 +230,12 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
             follow_once_note_selection(i, row);
             follow_accepted_note_pause(r, row);
         }
-        if (r->keeps_deleted && !is_removed && !row->is_away &&
-            mounts_is_below(row->directory, r->directory)) {
+        if (r->terms.keeps_deleted && !is_removed && !row->is_away &&
+            mounts_is_below(row->directory, r->terms.directory)) {
             pass_keeping(r, row);
         }
-        r->is_counted &= !(is_removed || row->is_away) || row->pending != NULL;
+        r->terms.budget.is_counted &=
+            !(is_removed || row->is_away) || row->pending != NULL;
         follow_rule_touch(i);
     }
 }
@@ -268,7 +257,7 @@ static void resume_failed(struct follow_item *i)
     struct follow_rule *r = i->rule;
     struct core *c = r->all->core;
     struct index_row *row = follow_order_row(i);
-    const bool is_due = i->resume_ms != 0 || r->is_once;
+    const bool is_due = i->resume_ms != 0 || r->terms.is_once;
     unsigned doublings =
         i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
 
@@ -279,7 +268,7 @@ static void resume_failed(struct follow_item *i)
         (is_due && transfer_must_wait(c, row))) {
         return;
     }
-    i->resume_ms = r->is_once
+    i->resume_ms = r->terms.is_once
                        ? INT64_MAX
                        : follow_rule_now_ms(r) + (RESUME_MS << doublings);
     if (is_due && transfer_of(c, row) != NULL) {
@@ -305,7 +294,8 @@ void follow_run_due(struct follow_rule *r)
             follow_rule_touch(i);
         } else if (i->state == FOLLOW_COMING && follow_order_is_moving(i)) {
             files++;
-            bytes += i->cost;
+            bytes += i->request != NULL ? local_copies_demand(i->request)->cost
+                                        : i->cost;
         } else if (i->state == FOLLOW_COMING) {
             resume_failed(i);
         } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
@@ -324,7 +314,7 @@ void follow_run_due(struct follow_rule *r)
     r->is_fresh = false;
     r->has_dropped = false;
     if (least != UINT64_MAX) {
-        follow_room_evict(r, least);
+        local_copies_make_room(r->all->core, &r->terms, least);
     }
     qsort(due, count, sizeof(struct follow_item *), compare_urgency);
     for (size_t n = 0;

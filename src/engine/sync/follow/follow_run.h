@@ -3,7 +3,7 @@
  * of the local index into downloads:
  *
  *   changed item -> follow_examine.h -> follow_order.h -> pending download ->
- *   its manifest -> follow_admit.h -> transfer -> result
+ *   transfer -> result
  *
  * Each rule scans the whole catalog once, and after that only the changes.
  */
@@ -37,8 +37,5 @@ void follow_run_changes(struct follow_rule *r);
 /* Handle the items whose delay has expired: retries, failed transfers, items
  * that exceeded --max, and downloads for --copies. */
 void follow_run_due(struct follow_rule *r);
-
-/* Drop `r->known` if it is too old, or the rule has no items left. */
-void follow_run_expire_known(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RUN_H */

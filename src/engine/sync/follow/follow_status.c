@@ -62,12 +62,12 @@ static const struct rule_entry_type *entry_type_of(enum obstacle obstacle)
 
 static bool is_stored(const struct follow_rule *r)
 {
-    return !r->is_once && follow_rule_is_mine(r);
+    return !r->terms.is_once && follow_rule_is_mine(r);
 }
 
 static struct follow_rule *first_rule(const struct core *c)
 {
-    const struct follows *all = local_copies_follower_arg(c);
+    const struct follows *all = c->follows;
 
     return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
 }
@@ -96,7 +96,8 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
 {
     const struct follow_rule *r = i->rule;
     char size[UNITS_TEXT] = "", goal[UNITS_TEXT] = "";
-    char *operand = r->name != NULL ? follow_reason_operand(i) : mem_strdup("");
+    char *operand =
+        r->terms.name != NULL ? follow_reason_operand(i) : mem_strdup("");
     char *command;
 
     if (max > 0) {
@@ -105,9 +106,9 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
     if (r->goal > 0) {
         (void)snprintf(goal, sizeof goal, "--copies=%" PRIu32, r->goal);
     }
-    command = status_command("follow", r->group, operand, "--into",
-                             r->directory, size, goal,
-                             r->takes_hidden ? "--hidden" : "", option, NULL);
+    command = status_command(
+        "follow", r->terms.group, operand, "--into", r->terms.directory, size,
+        goal, r->terms.takes_hidden ? "--hidden" : "", option, NULL);
     free(operand);
     return command;
 }
@@ -203,11 +204,11 @@ static char *advise(const struct stalled_items *s)
 
     switch (obstacle_type(s->obstacle)->remedy) {
     case REMEDY_RAISE_MAX:
-        return repeat_rule(s->first, r->used + s->bytes, "");
+        return repeat_rule(s->first, r->terms.budget.used + s->bytes, "");
     case REMEDY_ADOPT:
-        return repeat_rule(s->first, r->max, "--adopt");
+        return repeat_rule(s->first, r->terms.budget.max, "--adopt");
     case REMEDY_HIDDEN:
-        return repeat_rule(s->first, r->max, "--hidden");
+        return repeat_rule(s->first, r->terms.budget.max, "--hidden");
     default:
         return NULL;
     }
@@ -217,10 +218,10 @@ static char *advise(const struct stalled_items *s)
 static void add_entry(const struct follow_rule *r, struct status_entry e,
                       struct rows *list)
 {
-    char *key = obstacle_entry_key(e.cause, r->by, r->name);
+    char *key = obstacle_entry_key(e.cause, r->terms.by, r->terms.name);
 
     e.key = key;
-    e.group = r->group;
+    e.group = r->terms.group;
     status_add(list, e);
     free(key);
 }
@@ -265,16 +266,18 @@ static bool misses_continuation(const struct follow_rule *r)
 {
     struct core *c = r->all->core;
     const struct catalog_file *f =
-        r->by != NULL ? continuation_find(c, r->group, r->by, r->name) : NULL;
+        r->terms.by != NULL
+            ? continuation_find(c, r->terms.group, r->terms.by, r->terms.name)
+            : NULL;
 
     if (f == NULL || text_equal(f->by, profile_user_id(c->profile))) {
         return false;
     }
     for (const struct follow_rule *other = first_rule(c); other != NULL;
          other = TAILQ_NEXT(other, link)) {
-        if (is_stored(other) && strcmp(other->key, r->key) == 0 &&
-            follow_rule_covers(other, follow_rule_group_id(r), f->by,
-                               f->name)) {
+        if (is_stored(other) && strcmp(other->terms.key, r->terms.key) == 0 &&
+            rule_terms_cover(&other->terms, rule_terms_group_id(&r->terms),
+                             f->by, f->name)) {
             return false;
         }
     }
@@ -286,15 +289,15 @@ static bool misses_continuation(const struct follow_rule *r)
 static bool lacks_item(const struct follow_rule *r)
 {
     struct core *c = r->all->core;
-    const char *group_id = group_roster(group_find(c, r->group))->group;
+    const char *group_id = group_roster(group_find(c, r->terms.group))->group;
     const struct index_row *row = NULL;
 
-    if (r->by == NULL || r->goal > 0 ||
-        follow_rule_declines(c, group_id, r->by, r->name)) {
+    if (r->terms.by == NULL || r->goal > 0 ||
+        follow_rule_declines(c, group_id, r->terms.by, r->terms.name)) {
         return false;
     }
-    while ((row = index_version(c->index, group_id, r->by, r->name, row)) !=
-           NULL) {
+    while ((row = index_version(c->index, group_id, r->terms.by, r->terms.name,
+                                row)) != NULL) {
         if (row->state != INDEX_INCOMPLETE ||
             item_base_load(profile_db(c->profile), row->copy, NULL) == 0) {
             return false;
@@ -305,14 +308,15 @@ static bool lacks_item(const struct follow_rule *r)
 
 static struct status_entry describe_unlisted(const struct follow_rule *r)
 {
-    char *name = spelling_shown(r->name);
+    char *name = spelling_shown(r->terms.name);
     struct status_entry e = {.kind = STATUS_BEHIND,
-                             .name = r->name,
+                             .name = r->terms.name,
                              .cause = "unlisted",
                              .is_problem = true};
 
     if (lacks_item(r) &&
-        continuation_find(r->all->core, r->group, r->by, r->name) == NULL) {
+        continuation_find(r->all->core, r->terms.group, r->terms.by,
+                          r->terms.name) == NULL) {
         e.message = mem_printf(_("%s is not downloaded: %s"), name,
                                _("it is no longer in the group's list"));
     } else {
@@ -329,16 +333,17 @@ static struct status_entry describe_unlisted(const struct follow_rule *r)
 static void add_unlisted(const struct follow_rule *r, struct rows *list)
 {
     struct core *c = r->all->core;
-    const struct catalog *k = filelist_loaded(c->files, r->group);
-    const struct catalog_file *f = k != NULL ? catalog_named(k, r->name) : NULL;
+    const struct catalog *k = filelist_loaded(c->files, r->terms.group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_named(k, r->terms.name) : NULL;
 
     while (f != NULL &&
-           ((r->by != NULL && strcmp(f->by, r->by) != 0) ||
+           ((r->terms.by != NULL && strcmp(f->by, r->terms.by) != 0) ||
             (f->check >= CATALOG_SIGNED && f->publisher == NULL))) {
         f = catalog_next_named(f);
     }
-    if (f != NULL || !filelist_is_current(c->files, r->group) ||
-        is_told(list, r->group, r->name)) {
+    if (f != NULL || !filelist_is_current(c->files, r->terms.group) ||
+        is_told(list, r->terms.group, r->terms.name)) {
         return;
     }
     add_entry(r, describe_unlisted(r), list);
@@ -353,10 +358,11 @@ static bool is_filed(const struct follow_item *i, enum obstacle obstacle)
     const struct catalog_file *f;
     char hash[CARD_HASH_SIZE];
 
-    if (i->rule->name != NULL || !obstacle_has(obstacle, OBSTACLE_IS_WANTED)) {
+    if (i->rule->terms.name != NULL ||
+        !obstacle_has(obstacle, OBSTACLE_IS_WANTED)) {
         return false;
     }
-    k = filelist_loaded(i->rule->all->core->files, i->rule->group);
+    k = filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
     hex_encode(i->hash, INDEX_HASH, hash);
     f = k != NULL ? catalog_get(k, hash) : NULL;
     return f != NULL && !f->is_directory;
@@ -368,7 +374,7 @@ static bool is_filed(const struct follow_item *i, enum obstacle obstacle)
 static bool are_many_filed(const struct follow_rule *r, json_int_t count)
 {
     struct core *c = r->all->core;
-    char *key = mem_printf("filed/%s", r->key);
+    char *key = mem_printf("filed/%s", r->terms.key);
     json_t *row =
         jsonrow_get(profile_db(c->profile), PROFILEDB_META, key, NULL);
     json_int_t base = json_integer_value(json_object_get(row, "base")),
@@ -384,7 +390,7 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     /* After a restart the count grows from zero again, so a lower count is not
      * stored at once. */
     if (count > last || (count < last && r->all->has_seen_places &&
-                         filelist_is_current(c->files, r->group) &&
+                         filelist_is_current(c->files, r->terms.group) &&
                          clock_wall() - since > DAY_S)) {
         base = count < base ? count : base;
         jsonrow_put(profile_db(c->profile), PROFILEDB_META, key,
@@ -430,7 +436,7 @@ static bool is_reported(const struct follow_item *i, enum obstacle obstacle,
         return false;
     }
     return entry_type_of(obstacle)->kind == STATUS_STALLED ||
-           !is_told(list, i->rule->group, i->name);
+           !is_told(list, i->rule->terms.group, i->name);
 }
 
 static void count_item(struct stalled_items *entries,
@@ -480,7 +486,7 @@ static bool add_rule(const struct follow_rule *r, struct rows *list)
             add_stall(list, entry, &stalls[entry]);
         }
     }
-    if (r->name != NULL) {
+    if (r->terms.name != NULL) {
         add_unlisted(r, list);
     }
     return may_change;
@@ -499,15 +505,16 @@ bool follow_status_add(struct core *c, struct rows *list)
                 list,
                 (struct status_entry){
                     .kind = STATUS_LOGGED_OUT,
-                    .group = r->group,
+                    .group = r->terms.group,
                     .cause = "removed",
                     .is_problem = true,
                     .message = mem_printf(
                         _("Auto-download is on for %s, but you are no longer "
                           "in that group. Your copies stay, and get no "
                           "updates."),
-                        r->group),
-                    .command = status_command("unfollow", r->group, NULL)});
+                        r->terms.group),
+                    .command =
+                        status_command("unfollow", r->terms.group, NULL)});
         }
     }
     return may_stall;
@@ -534,7 +541,7 @@ bool follow_status_is_undecided(struct core *c, const char *group,
         const struct follow_item *i;
         size_t cursor = 0;
 
-        if (!is_stored(r) || !text_equal(r->group, group)) {
+        if (!is_stored(r) || !text_equal(r->terms.group, group)) {
             continue;
         }
         if (!r->is_walked) {
@@ -555,13 +562,15 @@ char *follow_status_names(struct core *c, const char *group)
 
     for (const struct follow_rule *r = first_rule(c); r != NULL;
          r = TAILQ_NEXT(r, link)) {
-        if (is_stored(r) && (group == NULL || text_equal(r->group, group))) {
-            char *before = names,
-                 *name = r->name != NULL ? spelling_shown(r->name) : NULL;
+        if (is_stored(r) &&
+            (group == NULL || text_equal(r->terms.group, group))) {
+            char *before = names, *name = r->terms.name != NULL
+                                              ? spelling_shown(r->terms.name)
+                                              : NULL;
 
             names =
                 mem_printf("%s%s%s%s%s", before != NULL ? before : "",
-                           before != NULL ? ", " : "", r->group,
+                           before != NULL ? ", " : "", r->terms.group,
                            name != NULL ? "/" : "", name != NULL ? name : "");
             free(before);
             free(name);
@@ -578,7 +587,7 @@ find_rule(struct core *c, const struct index_row *row, bool for_original)
 
     while (r != NULL &&
            !(is_stored(r) && (r->updates_original || !for_original) &&
-             follow_rule_covers(r, row->group_id, row->by, row->name))) {
+             rule_terms_cover(&r->terms, row->group_id, row->by, row->name))) {
         r = TAILQ_NEXT(r, link);
     }
     return r;
@@ -593,7 +602,7 @@ bool follow_status_wants_all(struct core *c, const struct index_row *row)
 {
     const struct follow_rule *r = find_rule(c, row, false);
 
-    return r != NULL && !selection_has(r->words, SELECT_ONLY, NULL);
+    return r != NULL && !selection_has(r->terms.words, SELECT_ONLY, NULL);
 }
 
 bool follow_status_names_item(struct core *c, const struct index_row *row)

@@ -175,8 +175,8 @@ static bool is_paused_by_limit(const struct follow_item *i,
                                const struct index_row *row)
 {
     const struct budget_rule *pause = budget_find_pause(
-        limits_budget(i->rule->all->core->limits), SPEED_DOWN, i->rule->group,
-        i->name, row != NULL ? row->publisher : NULL);
+        limits_budget(i->rule->all->core->limits), SPEED_DOWN,
+        i->rule->terms.group, i->name, row != NULL ? row->publisher : NULL);
 
     return pause != NULL && !speed_has_hours(&pause->speed);
 }
@@ -273,12 +273,12 @@ static bool may_be_listed(struct follows *all, const struct follow_wait *w)
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->is_once ||
-            !follow_waits_is_of_group(w, follow_rule_group_id(r))) {
+        if (r->terms.is_once ||
+            !follow_waits_is_of_group(w, rule_terms_group_id(&r->terms))) {
             continue;
         }
         if (!r->is_walked || follow_rule_group(r) == NULL ||
-            !filelist_is_current(all->core->files, r->group)) {
+            !filelist_is_current(all->core->files, r->terms.group)) {
             return true;
         }
     }
@@ -330,7 +330,7 @@ void follow_timing_advance(struct follows *all)
     all->advanced_ms = now_ms;
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (!r->is_once && follow_rule_group(r) != NULL) {
+        if (!r->terms.is_once && follow_rule_group(r) != NULL) {
             advance_rule(r, now_ms);
         }
     }
@@ -362,7 +362,8 @@ void follow_timing_dismiss(struct follows *all, const char *id)
     TAILQ_FOREACH(r, &all->rules, link)
     {
         for (enum rule_entry entry = 1; entry <= RULE_ENTRY_LAST; entry++) {
-            char *own = obstacle_entry_id(entry, r->group, r->by, r->name);
+            char *own = obstacle_entry_id(entry, r->terms.group, r->terms.by,
+                                          r->terms.name);
 
             if (strcmp(own, id) == 0) {
                 dismiss_items(r, entry);

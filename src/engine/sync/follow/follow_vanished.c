@@ -15,6 +15,7 @@
 #include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_probe.h"
+#include "engine/sync/placement/rule_place.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -133,7 +134,7 @@ static void start_check(struct follow_item *i, const struct index_row *copy)
     d->all = all;
     d->db = profile_db(all->core->profile);
     d->wait_key = mem_strdup(i->wait->key);
-    d->root = mem_strdup(i->rule->directory);
+    d->root = mem_strdup(i->rule->terms.directory);
     d->is_original = copy->is_original;
     path_probe_init(&d->probe, copy);
     d->probe.examines_directory = true;
@@ -144,7 +145,7 @@ static void start_check(struct follow_item *i, const struct index_row *copy)
                                                     .done = check_done,
                                                     .drop = check_free,
                                                     .arg = d,
-                                                    .lane = all,
+                                                    .lane = rule_place_lane,
                                                     .class = DISK_NORMAL});
 }
 

@@ -15,18 +15,16 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_order.h"
-#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/placement/rule_place.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
-#include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/path_check/path_root.h"
@@ -82,23 +80,27 @@ static bool is_adoptable(const struct follow_rule *r)
 
 static char *label_of(const struct follow_rule *r)
 {
-    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
-    const struct catalog_file *f =
-        k != NULL && r->name != NULL ? catalog_named(k, r->name) : NULL;
+    const struct catalog *k =
+        filelist_loaded(r->all->core->files, r->terms.group);
+    const struct catalog_file *f = k != NULL && r->terms.name != NULL
+                                       ? catalog_named(k, r->terms.name)
+                                       : NULL;
 
-    while (f != NULL && (f->publisher == NULL || strcmp(f->by, r->by) != 0)) {
+    while (f != NULL &&
+           (f->publisher == NULL || strcmp(f->by, r->terms.by) != 0)) {
         f = catalog_next_named(f);
     }
-    return f != NULL ? catalog_label(k, f) : mem_strdup(r->name);
+    return f != NULL ? catalog_label(k, f) : mem_strdup(r->terms.name);
 }
 
 /* For the reply to the rule's own `follow` command (`is_new`), the items'
  * reasons are left out: follow_answer.c adds them when it sends the reply. */
 static char *reason_or_advice(const struct follow_rule *r, bool is_new)
 {
-    char *advice = r->name != NULL ? continuation_advice(r->all->core, r->group,
-                                                         r->by, r->name)
-                                   : NULL;
+    char *advice = r->terms.name != NULL
+                       ? continuation_advice(r->all->core, r->terms.group,
+                                             r->terms.by, r->terms.name)
+                       : NULL;
 
     return advice != NULL || is_new ? advice : follow_reason_of_rule(r, true);
 }
@@ -112,25 +114,26 @@ static const char *why_no_group(const struct core *c)
 static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
-        .group = mem_strdup(r->group),
-        .name = r->subtree != NULL ? follow_subtree_name(r->subtree)
-                                   : mem_strdup(r->name),
+        .group = mem_strdup(r->terms.group),
+        .name = r->terms.subtree != NULL ? served_subtree_name(r->terms.subtree)
+                                         : mem_strdup(r->terms.name),
         .label = label_of(r),
-        .path = mem_strdup(r->directory),
-        .reason = follow_rule_group(r) == NULL
-                      ? mem_strdup(why_no_group(r->all->core))
-                  : route_is_open(r->all->core, r->group) ||
-                          filelist_has_neighbours(r->all->core->files, r->group)
-                      ? reason_or_advice(r, is_new)
-                      : mem_strdup(route_state_text(r->all->core, r->group)),
-        .only = selection_words(r->words, SELECT_ONLY),
-        .exclude = selection_words(r->words, SELECT_EXCLUDE),
-        .max = r->max,
-        .used = follow_room_count(r),
+        .path = mem_strdup(r->terms.directory),
+        .reason =
+            follow_rule_group(r) == NULL
+                ? mem_strdup(why_no_group(r->all->core))
+            : route_is_open(r->all->core, r->terms.group) ||
+                    filelist_has_neighbours(r->all->core->files, r->terms.group)
+                ? reason_or_advice(r, is_new)
+                : mem_strdup(route_state_text(r->all->core, r->terms.group)),
+        .only = selection_words(r->terms.words, SELECT_ONLY),
+        .exclude = selection_words(r->terms.words, SELECT_EXCLUDE),
+        .max = r->terms.budget.max,
+        .used = local_copies_count_used(r->all->core, &r->terms),
         .copies = r->goal,
         .pending = count_pending(r),
-        .takes_hidden = r->takes_hidden,
-        .keeps_deleted = r->keeps_deleted,
+        .takes_hidden = r->terms.takes_hidden,
+        .keeps_deleted = r->terms.keeps_deleted,
         .is_adoptable = is_adoptable(r)};
 }
 
@@ -175,20 +178,19 @@ static void look_done(void *arg)
         struct row_follow *row = rows_at(&l->rows, 0);
 
         mem_set_string(&row->reason, NULL); /* it said "you removed it" */
-        follow_refill(follows_of(l->core), NULL, NULL, row->path, submit_look,
-                      l);
+        follow_refill(l->core->follows, NULL, NULL, row->path, submit_look, l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
         core_reply(l->core, l->request, P2P_EIO, l->err.text);
     } else if (l->request != 0) {
-        follow_answer_give(follows_of(l->core), l->request, &l->rows);
+        follow_answer_give(l->core->follows, l->request, &l->rows);
     }
     look_drop(l);
 }
 
-/* The job shares its lane with those of follow_admit.c, so it runs before later
- * admissions. If shutdown has interrupted a refill, the new disk is not
+/* The job shares its lane with the admissions, so it runs before later
+ * ones. If shutdown has interrupted a refill, the new disk is not
  * accepted. */
 static void submit_look(void *arg)
 {
@@ -203,7 +205,7 @@ static void submit_look(void *arg)
                                                   .done = look_done,
                                                   .drop = look_drop,
                                                   .arg = l,
-                                                  .lane = follows_of(l->core),
+                                                  .lane = rule_place_lane,
                                                   .class = DISK_NORMAL});
 }
 
@@ -214,9 +216,10 @@ void follows_look(struct core *c, struct follow_rule *only, struct rule_look l)
     l.core = c;
     l.db = profile_db(c->profile);
     rows_init(&l.rows, ROWS_FOLLOWS);
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (only != NULL ? r == only : !r->is_once && follow_rule_is_mine(r)) {
+        if (only != NULL ? r == only
+                         : !r->terms.is_once && follow_rule_is_mine(r)) {
             add_row(&l.rows, r, l.begins);
         }
     }
@@ -245,10 +248,10 @@ static void tell_left(struct follow_rule *r)
     name = spelling_shown(first->name);
     why = follow_reason_of_item(first);
     if (count == 1) {
-        core_notice(r->all->core, NOTICE_WARNING, r->group, first->name,
+        core_notice(r->all->core, NOTICE_WARNING, r->terms.group, first->name,
                     _("%s is not downloaded: %s"), name, why);
     } else {
-        core_notice(r->all->core, NOTICE_WARNING, r->group, NULL,
+        core_notice(r->all->core, NOTICE_WARNING, r->terms.group, NULL,
                     ngettext("%u file is not downloaded; the first is %s: %s",
                              "%u files are not downloaded; the first is %s: %s",
                              count),
@@ -265,7 +268,8 @@ static struct follow_rule *rule_for(struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (!r->is_once && follow_rule_covers(r, l->group, l->by, l->name) &&
+        if (!r->terms.is_once &&
+            rule_terms_cover(&r->terms, l->group, l->by, l->name) &&
             follow_rule_group(r) != NULL &&
             (r->updates_original || original_behind(r->all->core, l) == NULL)) {
             break;
@@ -281,8 +285,7 @@ static bool is_followed(void *follows, const struct listing *l)
 
 bool follows_has_item(const struct core *c, const struct listing *l)
 {
-    struct follow_rule *r =
-        follows_of(c) != NULL ? rule_for(follows_of(c), l) : NULL;
+    struct follow_rule *r = c->follows != NULL ? rule_for(c->follows, l) : NULL;
     const struct follow_item *i =
         r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
     char *why = i != NULL && !i->is_dirty ? follow_reason_of_item(i) : NULL;
@@ -297,7 +300,7 @@ bool follows_has_item(const struct core *c, const struct listing *l)
 void follows_show(const struct follow_rule *r)
 {
     if (!r->all->core->is_stopping) {
-        core_touch_file(r->all->core, r->group, NULL);
+        core_touch_file(r->all->core, r->terms.group, NULL);
         r->all->on_rules(r->all->core);
     }
 }
@@ -305,7 +308,7 @@ void follows_show(const struct follow_rule *r)
 void follows_end_rule(struct follow_rule *r, int code, const char *text)
 {
     struct follows *all = r->all;
-    struct catalog *k = filelist_loaded(all->core->files, r->group);
+    struct catalog *k = filelist_loaded(all->core->files, r->terms.group);
     struct follow_rule *other;
 
     follow_answer_flush(r);
@@ -314,7 +317,7 @@ void follows_end_rule(struct follow_rule *r, int code, const char *text)
     filelist_forget(all->core->files, r);
     TAILQ_FOREACH(other, &all->rules, link)
     {
-        if (other != r && strcmp(other->key, r->key) == 0) {
+        if (other != r && strcmp(other->terms.key, r->terms.key) == 0) {
             other->is_walked = false; /* it takes over the ended rule's items */
             k = NULL;
         }
@@ -348,7 +351,7 @@ void follows_cancel(void *rule)
         if (i->state == FOLLOW_COMING && has_begun && !row->is_paused) {
             task_set_sequel(r->all->core, r->request, "download");
         }
-        drops_files |= r->subtree != NULL && !has_begun && !i->is_skipped;
+        drops_files |= r->terms.subtree != NULL && !has_begun && !i->is_skipped;
     }
     follows_end_rule(r, P2P_ECANCELED,
                      drops_files ? _("canceled; repeat the command for the "
@@ -362,8 +365,8 @@ static bool is_announcing(const struct follow_rule *r, int64_t now)
 {
     struct core *c = r->all->core;
 
-    return now - r->progress_ms < PATIENCE_MS && route_is_open(c, r->group) &&
-           announce_is_busy(c->announce);
+    return now - r->progress_ms < PATIENCE_MS &&
+           route_is_open(c, r->terms.group) && announce_is_busy(c->announce);
 }
 
 static bool is_settled(const struct follow_rule *r, int64_t now)
@@ -395,13 +398,16 @@ static void tell_failure(const struct follow_rule *r, const char *why)
  * is true. */
 static bool fails_as_displaced(struct follow_rule *r)
 {
-    char *text = r->subtree != NULL ? follow_copies_find_displaced(r) : NULL;
-    const bool fails = text != NULL && follow_subtree_has_path(r->subtree);
+    char *text =
+        r->terms.subtree != NULL ? follow_copies_find_displaced(r) : NULL;
+    const bool fails =
+        text != NULL && served_subtree_has_path(r->terms.subtree);
 
     if (fails) {
         follows_end_rule(r, P2P_EIO, text);
     } else if (text != NULL) {
-        core_notice(r->all->core, NOTICE_WARNING, r->group, NULL, "%s", text);
+        core_notice(r->all->core, NOTICE_WARNING, r->terms.group, NULL, "%s",
+                    text);
     }
     free(text);
     return fails;
@@ -448,7 +454,7 @@ static void end_once(struct follow_rule *r)
     }
     reason = count == 0 ? follow_copies_find_strays(r) : NULL;
     if (reason == NULL && count == 0) {
-        reason = follow_subtree_describe_lost(r->subtree);
+        reason = served_subtree_describe_lost(r->terms.subtree);
     }
     if (reason == NULL) {
         reason = follow_reason_of_void_get(r);
@@ -558,24 +564,24 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
 
     if (r->needs_stored_list) { /* this checks its signatures */
         r->needs_stored_list = false;
-        filelist_ask_stored(c->files, r->group, NULL, NULL, NULL);
+        filelist_ask_stored(c->files, r->terms.group, NULL, NULL, NULL);
     }
-    if (r->is_asking || !route_is_open(c, r->group)) {
+    if (r->is_asking || !route_is_open(c, r->terms.group)) {
         r->ask_pause_ms *= r->is_asking;
         /* Directly connected members push what they have, so their counts are
          * always fresh. */
         r->is_fresh |=
-            r->goal > 0 && filelist_has_neighbours(c->files, r->group);
+            r->goal > 0 && filelist_has_neighbours(c->files, r->terms.group);
         return false;
     }
-    r->is_listed &= filelist_is_current(c->files, r->group);
+    r->is_listed &= filelist_is_current(c->files, r->terms.group);
     r->ask_pause_ms *= !r->is_listed;
     if (age_ms >= (r->is_listed ? poll_pause_ms(r, g) : r->ask_pause_ms)) {
         r->is_asking = true;
         r->entries = group_roster(g)->count;
         r->ask_pause_ms +=
             r->ask_pause_ms < ASK_MAX_MS ? r->ask_pause_ms + TICK_MS : 0;
-        filelist_ask(c->files, r->group, r->name, on_list, r);
+        filelist_ask(c->files, r->terms.group, r->terms.name, on_list, r);
     }
     return !r->is_listed || r->goal > 0;
 }
@@ -590,10 +596,10 @@ static void run_rules(struct follows *all, bool is_tick)
         const struct group *g = follow_rule_group(r);
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && r->is_once && r->accepted == NULL) {
+        if (g == NULL && r->terms.is_once && r->accepted == NULL) {
             follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
-        if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
+        if (g == NULL || filelist_must_wait(all->core->files, r->terms.group)) {
             is_waiting |= g != NULL;
             continue;
         }
@@ -603,13 +609,13 @@ static void run_rules(struct follows *all, bool is_tick)
             follow_run_due(r);
         }
         items += map_count(r->items);
-        if (is_tick && !r->is_once) {
+        if (is_tick && !r->terms.is_once) {
             tell_left(r);
-        } else if (r->is_once && (is_tick || map_count(r->items) == 0) &&
+        } else if (r->terms.is_once && (is_tick || map_count(r->items) == 0) &&
                    is_settled(r, loop_now_ms(all->core->loop))) {
             settle(r);
         } else {
-            is_waiting |= r->is_once;
+            is_waiting |= r->terms.is_once;
         }
     }
     /* With many items, the tick is soon enough. */
@@ -635,15 +641,15 @@ static void on_tick(void *follows)
 
 void follows_wake(struct core *c)
 {
-    if (follows_of(c) != NULL && !TAILQ_EMPTY(&follows_of(c)->rules)) {
-        timer_start(follows_of(c)->soon, 0);
+    if (c->follows != NULL && !TAILQ_EMPTY(&c->follows->rules)) {
+        timer_start(c->follows->soon, 0);
     }
 }
 
 void follows_dismiss(struct core *c, const char *id)
 {
-    if (follows_of(c) != NULL) {
-        follow_timing_dismiss(follows_of(c), id);
+    if (c->follows != NULL) {
+        follow_timing_dismiss(c->follows, id);
     }
 }
 
@@ -651,9 +657,9 @@ bool follows_has_any(const struct core *c)
 {
     struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (!r->is_once && follow_rule_group(r) != NULL) {
+        if (!r->terms.is_once && follow_rule_group(r) != NULL) {
             return true;
         }
     }
@@ -664,19 +670,20 @@ void follows_group_lost(struct core *c, const char *group)
 {
     struct follow_rule *r, *next = NULL;
 
-    if (follows_of(c) != NULL) {
-        next = TAILQ_FIRST(&follows_of(c)->rules);
+    if (c->follows != NULL) {
+        next = TAILQ_FIRST(&c->follows->rules);
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
-        if (!text_equal(r->group, group) || follow_rule_group(r) != NULL) {
+        if (!text_equal(r->terms.group, group) ||
+            follow_rule_group(r) != NULL) {
             continue;
         }
         if (r->accepted != NULL && follow_rule_is_mine(r)) {
             follow_accepted_delete(r);
             tell_failure(r, why_no_group(c));
             follows_end_rule(r, P2P_EACCES, why_no_group(c));
-        } else if (r->is_once) {
+        } else if (r->terms.is_once) {
             continue;
         } else if (r->is_leaving) {
             follow_rule_delete(r);
@@ -695,7 +702,7 @@ static void on_places_seen(void *core)
     struct core *c = core;
 
     if (!c->is_stopping) {
-        follows_of(c)->has_seen_places = true;
+        c->follows->has_seen_places = true;
         follow_once_delete_unused(c);
         /* This refreshes the stored identities of the disks. */
         follows_look(c, NULL, (struct rule_look){0});
@@ -715,7 +722,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     TAILQ_INIT(&all->rules);
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
-    local_copies_set_follower(c, &follow_admit_follower, all);
+    c->follows = all;
     index_observe(c->index, follow_run_on_row, all);
     index_observe_copies(c->index, follow_run_on_copy, all);
     filelist_set_followed(c->files, is_followed, all);
@@ -727,21 +734,21 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
 
 void follows_stop(struct core *c)
 {
-    while (!TAILQ_EMPTY(&follows_of(c)->rules)) {
-        follows_end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
+    while (!TAILQ_EMPTY(&c->follows->rules)) {
+        follows_end_rule(TAILQ_FIRST(&c->follows->rules), P2P_ECANCELED,
                          _("p2ptui is stopping"));
     }
-    follow_timing_stop(follows_of(c));
+    follow_timing_stop(c->follows);
 }
 
 void follows_close(struct core *c)
 {
-    struct follows *all = follows_of(c);
+    struct follows *all = c->follows;
 
     if (all != NULL) {
         index_unobserve(c->index, all); /* once for each observer */
         index_unobserve(c->index, all);
-        local_copies_set_follower(c, NULL, NULL);
+        c->follows = NULL;
         follow_timing_close(all);
         timer_free(all->soon);
         timer_free(all->tick);

@@ -30,7 +30,7 @@ void follows_follow(struct core *c, const struct command *command);
 void follows_unfollow(struct core *c, const struct command *command);
 void follows_list(struct core *c, const struct command *command);
 
-/* Run a `get` of a served directory, as follow_subtree_new() describes it. The
+/* Run a `get` of a served directory, as served_subtree_new() describes it. The
  * files go to their served paths below the command's `path`, as with
  * `follow --once --into`, but deleted files are restored. If the command has
  * `names`, only those items are fetched. A screen's request is stored until

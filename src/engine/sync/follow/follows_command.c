@@ -3,7 +3,7 @@
  * for the rules. follows.c runs the rules that are made here. */
 #include "config.h"
 
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follows.h"
 
 #include <stdlib.h>
@@ -29,7 +29,7 @@
 #include "engine/sync/follow/follow_lost.h"
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
-#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/placement/rule_place.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follows_internal.h"
@@ -47,10 +47,11 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 {
     struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (g != NULL && !r->is_once && strcmp(r->key, group_key(g)) == 0 &&
-            text_equal(r->by, by) && text_equal(r->name, name)) {
+        if (g != NULL && !r->terms.is_once &&
+            strcmp(r->terms.key, group_key(g)) == 0 &&
+            text_equal(r->terms.by, by) && text_equal(r->terms.name, name)) {
             return r;
         }
     }
@@ -59,7 +60,7 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 
 bool follows_has_group(const struct core *c, const struct group *g)
 {
-    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
+    return c->follows != NULL && find(c, g, NULL, NULL) != NULL;
 }
 
 static char *choose_directory(const struct pending_follow *p,
@@ -69,9 +70,9 @@ static char *choose_directory(const struct pending_follow *p,
     size_t length;
 
     if (p->task.command->path == NULL && before != NULL) {
-        return mem_strdup(before->directory);
+        return mem_strdup(before->terms.directory);
     }
-    component = follow_place_component(p->task.command->group);
+    component = rule_place_component(p->task.command->group);
     path = p->task.command->path != NULL ? mem_strdup(p->task.command->path)
            : core_is_of_screen(p->task.core, p->task.command->request)
                ? mem_strdup(p->usual)
@@ -81,8 +82,9 @@ static char *choose_directory(const struct pending_follow *p,
         path[--length] = '\0';
     }
     /* Copies are stored under the earlier spelling, which may have dots. */
-    if (before != NULL && place_is_spelled_alike(path, before->directory)) {
-        mem_set_string(&path, before->directory);
+    if (before != NULL &&
+        place_is_spelled_alike(path, before->terms.directory)) {
+        mem_set_string(&path, before->terms.directory);
     }
     free(component);
     return path;
@@ -109,17 +111,18 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
     size_t cursor = 0;
 
     if (choice == KEEP_UNSET) {
-        r->keeps_deleted = model != NULL && model->keeps_deleted;
+        r->terms.keeps_deleted = model != NULL && model->terms.keeps_deleted;
         return;
     }
-    r->keeps_deleted = choice == KEEP_ON;
-    while ((row = index_next_copy(c->index, r->group, &cursor)) != NULL) {
+    r->terms.keeps_deleted = choice == KEEP_ON;
+    while ((row = index_next_copy(c->index, r->terms.group, &cursor)) != NULL) {
         const bool is_of_rule =
-            r->is_confined ? mounts_is_below(row->directory, r->directory)
-                           : row->role == INDEX_MAIN;
+            r->terms.is_confined
+                ? mounts_is_below(row->directory, r->terms.directory)
+                : row->role == INDEX_MAIN;
 
         if (is_of_rule && (!row->is_original || choice == KEEP_OFF) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name) &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name) &&
             !follow_job_is_foreign(r, row)) {
             kept_set_choice(profile_db(c->profile), row->copy, choice);
         }
@@ -131,20 +134,20 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
 static void choose_limits(struct follow_rule *r, const struct command *command,
                           const struct follow_rule *before)
 {
-    r->max = (uint64_t)command->bytes;
+    r->terms.budget.max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
-    r->takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN);
+    r->terms.takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN);
     if (before == NULL || command_has(command, COMMAND_OPTION_EXACT)) {
         return;
     }
-    if (r->max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
-        r->max = before->max;
+    if (r->terms.budget.max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
+        r->terms.budget.max = before->terms.budget.max;
     }
-    if (r->goal == 0 && !r->is_once) {
+    if (r->goal == 0 && !r->terms.is_once) {
         r->goal = before->goal;
     }
-    r->takes_hidden |= before->takes_hidden;
+    r->terms.takes_hidden |= before->terms.takes_hidden;
 }
 
 static void choose_selection(struct follow_rule *r,
@@ -157,7 +160,7 @@ static void choose_selection(struct follow_rule *r,
 
     follow_rule_select(r, model, p->exclusions, command->only,
                        command->exclude);
-    r->has_new_selection &= !r->is_once;
+    r->has_new_selection &= !r->terms.is_once;
     r->typed_only = mem_strdup(command->only);
     r->typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
@@ -165,9 +168,9 @@ static void choose_selection(struct follow_rule *r,
         command->only != NULL || selection_has(typed, SELECT_EXCLUDE, "");
     /* A stored rule also gets warnings about the exclusions that it
      * inherits. */
-    exclude = selection_words(r->words, SELECT_EXCLUDE);
-    r->check =
-        word_check_new(command->only, r->is_once ? command->exclude : exclude);
+    exclude = selection_words(r->terms.words, SELECT_EXCLUDE);
+    r->terms.check = word_check_new(
+        command->only, r->terms.is_once ? command->exclude : exclude);
     free(exclude);
     selection_clear(&typed);
 }
@@ -179,19 +182,19 @@ static void choose_original(struct follow_rule *r,
 {
     struct core *c = p->task.core;
     const struct index_row *own =
-        r->name != NULL ? original_of(c, &p->item) : NULL;
+        r->terms.name != NULL ? original_of(c, &p->item) : NULL;
 
-    r->updates_original = text_equal(r->by, profile_user_id(c->profile));
+    r->updates_original = text_equal(r->terms.by, profile_user_id(c->profile));
     if (own == NULL) {
         return;
     }
-    if (p->task.command->path == NULL || is_place_of(r->directory, own)) {
-        mem_set_string(&r->directory, own->directory);
+    if (p->task.command->path == NULL || is_place_of(r->terms.directory, own)) {
+        mem_set_string(&r->terms.directory, own->directory);
         return;
     }
     r->updates_original = false;
-    if (!r->is_confined) {
-        core_warn(c, p->task.command->request, "own_original", r->group,
+    if (!r->terms.is_confined) {
+        core_warn(c, p->task.command->request, "own_original", r->terms.group,
                   _("%s/%s is your original: a rule for another directory "
                     "neither updates nor copies it"),
                   own->directory, own->file_name);
@@ -227,23 +230,23 @@ static struct follow_rule *make_rule(struct pending_follow *p,
     const struct follow_rule *before = find_before(p, g);
     const struct follow_rule *model = find_model(p, g);
     struct follow_rule *r = follow_rule_new(
-        follows_of(p->task.core), group_key(g), group_name(g),
+        p->task.core->follows, group_key(g), group_name(g),
         names_item(p) ? p->item.by : NULL, names_item(p) ? p->item.name : NULL);
 
-    r->directory = mem_strdup(p->start != NULL ? path_survey_root(p->start)
-                                               : p->directory);
-    r->is_once = p->start != NULL;
-    r->request = r->is_once ? command->request : 0;
-    r->is_confined = r->is_once && p->has_into;
+    r->terms.directory = mem_strdup(
+        p->start != NULL ? path_survey_root(p->start) : p->directory);
+    r->terms.is_once = p->start != NULL;
+    r->request = r->terms.is_once ? command->request : 0;
+    r->terms.is_confined = r->terms.is_once && p->has_into;
     r->start = p->start;
     p->start = NULL;
-    r->subtree = p->subtree;
+    r->terms.subtree = p->subtree;
     p->subtree = NULL;
-    if (r->subtree != NULL) {
+    if (r->terms.subtree != NULL) {
         before = model = NULL; /* `get` fetches all that it names */
     }
-    if (r->is_confined && model != NULL &&
-        strcmp(model->directory, r->directory) != 0) {
+    if (r->terms.is_confined && model != NULL &&
+        strcmp(model->terms.directory, r->terms.directory) != 0) {
         before = model = NULL; /* their options are for another directory */
     }
     choose_original(r, p);
@@ -269,15 +272,15 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     struct follow_rule *before = find_before(p, g), *r = make_rule(p, g);
 
     if (must_last) {
-        follow_accepted_store(r, filelist_catalog(c->files, r->group),
+        follow_accepted_store(r, filelist_catalog(c->files, r->terms.group),
                               command_has(command, COMMAND_OPTION_ADOPT));
     }
     follow_rule_note_group(c, group_roster(g)->group);
     follow_copies_check(r, command);
     if (command_has(command, COMMAND_OPTION_ADOPT)) {
-        follow_run_adopt(r, filelist_catalog(c->files, r->group));
+        follow_run_adopt(r, filelist_catalog(c->files, r->terms.group));
     }
-    if (r->is_once) {
+    if (r->terms.is_once) {
         copywatch_distrust();
         task_own(c, r->request, follows_cancel, r);
         follows_look(c, r, (struct rule_look){.begins = true});
@@ -289,8 +292,9 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     if (p->losses != NULL) {
         follow_lost_forget(r, p->losses);
     }
-    if (r->name != NULL) {
-        follow_rule_decline(c, group_roster(g)->group, r->by, r->name, false);
+    if (r->terms.name != NULL) {
+        follow_rule_decline(c, group_roster(g)->group, r->terms.by,
+                            r->terms.name, false);
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
@@ -315,7 +319,7 @@ static void on_examined(void *task)
     } else if (p->refusal.code != 0) {
         task_end(&p->task, p->refusal.code, p->refusal.text);
     } else if (p->moves != NULL &&
-               follow_moved_take_over(follows_of(c), p->moves, &e) < 0) {
+               follow_moved_take_over(c->follows, p->moves, &e) < 0) {
         task_end(&p->task, e.code, e.text);
     } else {
         begin_rule(p, g);
@@ -375,7 +379,7 @@ static struct path_survey *list_places(const struct pending_follow *p,
         }
     }
     if (model != NULL) {
-        path_survey_add_directory(d, model->directory);
+        path_survey_add_directory(d, model->terms.directory);
     }
     return d;
 }
@@ -389,10 +393,10 @@ static void examine_directory(struct pending_follow *p, const struct group *g)
         p->start = list_places(p, g);
     } else if (p->has_into) {
         p->moves =
-            follow_moved_list(follows_of(p->task.core), group_name(g),
+            follow_moved_list(p->task.core->follows, group_name(g),
                               names_item(p) ? &p->item : NULL, p->directory);
         p->losses =
-            follow_lost_list(follows_of(p->task.core), group_name(g),
+            follow_lost_list(p->task.core->follows, group_name(g),
                              names_item(p) ? &p->item : NULL, p->directory);
     }
     if (p->start != NULL || p->losses != NULL) {
@@ -417,7 +421,7 @@ static void pending_clear(void *pending)
     path_survey_free(p->start);
     follow_moved_free(p->moves);
     follow_lost_free(p->losses);
-    follow_subtree_free(p->subtree);
+    served_subtree_free(p->subtree);
     free(p->directory);
     free(p->usual);
     free(p->original);
@@ -430,7 +434,8 @@ static void ask_first_list(void *arg);
 
 static void inherit_only(char **typed, const struct follow_rule *old)
 {
-    char *lines = selection_words(old->words, SELECT_ONLY), *later = *typed;
+    char *lines = selection_words(old->terms.words, SELECT_ONLY),
+         *later = *typed;
 
     if (lines != NULL) {
         *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
@@ -452,15 +457,15 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
     old = own != NULL ? own : find(p->task.core, g, NULL, NULL);
     if (old != NULL) {
         if (command->path == NULL) {
-            command->path = mem_strdup(old->directory);
+            command->path = mem_strdup(old->terms.directory);
         }
-        command->bytes =
-            command->bytes != 0 ? command->bytes : (int64_t)old->max;
-        command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
+        command->bytes = command->bytes != 0 ? command->bytes
+                                             : (int64_t)old->terms.budget.max;
+        command->options |= old->terms.takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
         inherit_only(&command->only, old);
-        p->exclusions = selection_copy(old->words);
+        p->exclusions = selection_copy(old->terms.words);
         selection_drop(&p->exclusions, SELECT_ONLY, NULL);
-        if (old->keeps_deleted &&
+        if (old->terms.keeps_deleted &&
             local_copies_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }
@@ -506,7 +511,7 @@ static int check_target(struct pending_follow *p, const struct catalog *k,
     const struct index_row *own = NULL;
 
     if (p->subtree != NULL) {
-        return follow_subtree_choose(p->subtree, k, command->names, e);
+        return served_subtree_choose(p->subtree, k, command->names, e);
     }
     if (f != NULL) {
         own = original_of(p->task.core, (struct listing[]){catalog_listing(f)});
@@ -548,8 +553,8 @@ static void on_first_list(void *arg, int code, const char *text,
     } else if (check_target(p, k, f, &e) < 0) {
         core_reply(c, command->request, e.code, e.text);
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
-        follow_continue(p, follows_of(c),
-                        (struct listing[]){catalog_listing(f)}, on_continued);
+        follow_continue(p, c->follows, (struct listing[]){catalog_listing(f)},
+                        on_continued);
         return;
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
@@ -594,9 +599,8 @@ void follows_follow(struct core *c, const struct command *command)
         p = task_new(c, command, &follow_task);
         p->has_into = command->path != NULL;
         p->usual = mem_strdup(core_download_dir(c, command->request));
-        follow_refill(follows_of(c), p->task.command->group,
-                      p->task.command->name, p->task.command->path,
-                      ask_first_list, p);
+        follow_refill(c->follows, p->task.command->group, p->task.command->name,
+                      p->task.command->path, ask_first_list, p);
     }
 }
 
@@ -612,17 +616,17 @@ void follows_get_directory(struct core *c, const struct command *command,
         once->options |= COMMAND_OPTION_HIDDEN; /* as for any other `get` */
     }
     p->has_into = true;
-    p->subtree = follow_subtree_new(prefix, path);
+    p->subtree = served_subtree_new(prefix, path);
     ask_first_list(p);
 }
 
 const char *follows_tree_of(const struct core *c, const struct index_row *row)
 {
-    const struct follow_rule *r = TAILQ_FIRST(&follows_of(c)->rules);
+    const struct follow_rule *r = TAILQ_FIRST(&c->follows->rules);
 
     for (; r != NULL && row != NULL; r = TAILQ_NEXT(r, link)) {
         if (follow_accepted_awaits(r, row)) {
-            return r->directory;
+            return r->terms.directory;
         }
     }
     return NULL;
@@ -635,25 +639,25 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
     const bool has_group = follow_rule_group(r) != NULL;
     const struct catalog_file *f;
 
-    if (r->is_once || !follow_rule_is_mine(r) ||
-        !text_equal(r->group, command->group)) {
+    if (r->terms.is_once || !follow_rule_is_mine(r) ||
+        !text_equal(r->terms.group, command->group)) {
         return false;
     }
-    if (r->name == NULL || command->name == NULL) {
+    if (r->terms.name == NULL || command->name == NULL) {
         return command->name == NULL;
     }
-    f = has_group
-            ? catalog_find(filelist_catalog(r->all->core->files, r->group),
-                           command->name, &(struct err){0})
-            : NULL;
-    return f != NULL
-               ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
-               : strcmp(r->name, command->name) == 0;
+    f = has_group ? catalog_find(
+                        filelist_catalog(r->all->core->files, r->terms.group),
+                        command->name, &(struct err){0})
+                  : NULL;
+    return f != NULL ? strcmp(f->by, r->terms.by) == 0 &&
+                           strcmp(f->name, r->terms.name) == 0
+                     : strcmp(r->terms.name, command->name) == 0;
 }
 
 void follows_unfollow(struct core *c, const struct command *command)
 {
-    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
+    struct follow_rule *r, *next = TAILQ_FIRST(&c->follows->rules);
     unsigned count = 0;
 
     while ((r = next) != NULL) {
@@ -694,10 +698,11 @@ void follows_list(struct core *c, const struct command *command)
 {
     struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
-            filelist_ask_known(c->files, r->group, r->name, list_rules,
+        if (follow_rule_group(r) != NULL && !route_is_open(c, r->terms.group)) {
+            filelist_ask_known(c->files, r->terms.group, r->terms.name,
+                               list_rules,
                                task_new(c, command, &task_stateless));
             return;
         }
@@ -707,7 +712,7 @@ void follows_list(struct core *c, const struct command *command)
 
 static void note_removal(struct core *c, const struct index_row *row)
 {
-    struct follow_rule *r = TAILQ_FIRST(&follows_of(c)->rules);
+    struct follow_rule *r = TAILQ_FIRST(&c->follows->rules);
 
     for (; r != NULL && row != NULL; r = TAILQ_NEXT(r, link)) {
         follow_accepted_note_removal(r, row);
@@ -720,7 +725,7 @@ static void note_file(struct core *c, const struct index_row *row, bool stays)
     char *path = mem_join(row->directory, row->file_name);
     const struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    TAILQ_FOREACH(r, &c->follows->rules, link)
     {
         if (r->start != NULL) {
             path_survey_note_file(r->start, path, stays);
@@ -750,10 +755,10 @@ void follows_note_command(struct core *c, const struct command *command)
 
     if (command->kind == COMMAND_LEAVE_GROUP ||
         command->kind == COMMAND_DELETE_GROUP) {
-        TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+        TAILQ_FOREACH(r, &c->follows->rules, link)
         {
             r->is_leaving |= follow_rule_group(r) != NULL &&
-                             text_equal(r->group, command->group);
+                             text_equal(r->terms.group, command->group);
         }
     }
     if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&

@@ -8,12 +8,6 @@
 #include "engine/sync/local_copies/local_copies.h"
 #include "util/err.h"
 
-/* The engine's rules; NULL before follows_open() and after follows_close(). */
-static inline struct follows *follows_of(const struct core *c)
-{
-    return c->local_copies != NULL ? local_copies_follower_arg(c) : NULL;
-}
-
 /* A disk job that checks the directories of rules, and adds any problem to the
  * `reason` of their rows. */
 struct rule_look {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* copy_request: the parameters of a download request, and the callbacks
- * through which follow rules (the "follower") supervise their downloads. */
+/* copy_request: the parameters of a download request, and its result. */
 #ifndef P2P_ENGINE_COPY_REQUEST_H
 #define P2P_ENGINE_COPY_REQUEST_H
 
@@ -12,18 +11,19 @@
 
 struct command;
 struct core;
-struct err;
-struct index_row;
-struct listing;
-struct manifest;
+struct rule_terms;
 
 /* How a rule's request has ended. */
 struct request_result {
     /* 0 on success; P2P_ECANCELED if the user has removed the download, or a
      * newer version has replaced it. */
     int code;
-    const char *why;    /* or NULL */
+    const char *why; /* or NULL */
+    uint64_t cost;   /* exact, once its manifest was read */
+    /* With P2P_ECANCELED. */
     bool is_superseded; /* another request for the copy has taken its place */
+    bool is_skipped;    /* the rule selects none of its files */
+    bool needs_consent; /* it has hidden files, and the rule lacks --hidden */
 };
 
 /* It may only record the result. The request's handle is no longer valid. */
@@ -31,6 +31,19 @@ typedef void request_result_cb(void *owner, struct request_result result);
 
 /* Takes over a `get` whose words may be a served path. Its group is set. */
 typedef void served_path_cb(struct core *c, const struct command *command);
+
+/* What a rule adds to its request. */
+struct rule_demand {
+    struct rule_terms *terms;
+    request_result_cb *on_result;
+    void *owner;   /* the argument of `on_result` */
+    uint64_t cost; /* reserved in the budget; the manifest corrects it */
+    uint64_t replaced_size; /* of the copy that it updates */
+    bool has_place; /* `directory` is a copy's, and not the rule's own */
+    bool is_moved;  /* that copy takes over from one elsewhere */
+    bool may_adopt; /* --adopt applies to the item */
+    bool tallies;   /* its excluded files are yet to be added to `terms` */
+};
 
 /* All pointers are borrowed. */
 struct copy_request {
@@ -58,39 +71,9 @@ struct copy_request {
     bool adopts;           /* --adopt: build on the files at the path */
     bool updates_original; /* may update the user's own original */
     /* The rest is only for SOURCE_RULE. */
-    request_result_cb *on_result;
-    void *owner;    /* the argument of `on_result` and of admit() */
+    struct rule_demand rule;
     bool restores;  /* download even the files that the user has deleted */
     bool is_paused; /* it waits for `resume` */
-};
-
-/* A download that is about to begin. All pointers are borrowed. */
-struct pending_admission {
-    const struct listing *listing;
-    const struct manifest *manifest;
-    const struct file_selection *filter; /* the copy's from then on, or NULL */
-    const char *directory, *file_name;   /* the proposed path */
-    bool has_consent; /* the copy that it updates has hidden files */
-};
-
-/* The follower's answer to admit(). If `e->code` is 0, the item may be
- * downloaded to `directory`/`file_name`. `e` is NULL if the engine is
- * stopping. */
-typedef void (*pending_admitted_cb)(void *arg, const struct err *e,
-                                    const char *directory,
-                                    const char *file_name);
-
-struct pending_follower {
-    /* Asks whether the item may be downloaded, and to which path. Called when
-     * the manifest is known, before anything is written. */
-    void (*admit)(void *owner, const struct pending_admission *download,
-                  pending_admitted_cb cb, void *cb_arg);
-    /* Whether a follow rule covers the item of `row`. */
-    bool (*has_rule)(void *arg, const struct index_row *row);
-    /* Whether a stored rule covers that item, and `directory` lies outside the
-     * directories of all such rules. */
-    bool (*is_outside_rules)(void *arg, const struct index_row *row,
-                             const char *directory);
 };
 
 #endif /* P2P_ENGINE_COPY_REQUEST_H */

@@ -23,6 +23,7 @@
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_path.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/path_check/path_verdict.h"
@@ -120,26 +121,6 @@ static struct rival_facts describe_rival(const struct open_request *o)
         .has_same_path = request_queue_has_same_path(o, rival),
         .contains_destination = mounts_is_below(o->destination->directory,
                                                 rival->destination->directory)};
-}
-
-/* ---- Rules -------------------------------------------------------------- */
-
-static bool has_rule(const struct open_request *o, const struct index_row *row)
-{
-    const struct local_copies *all = o->all;
-
-    return all->follower != NULL &&
-           all->follower->has_rule(all->follower_arg, row);
-}
-
-static bool is_outside_rules(const struct open_request *o,
-                             const struct index_row *row)
-{
-    const struct local_copies *all = o->all;
-
-    return all->follower != NULL &&
-           all->follower->is_outside_rules(all->follower_arg, row,
-                                           o->destination->directory);
 }
 
 /* ---- The copies --------------------------------------------------------- */
@@ -288,8 +269,9 @@ static void add_copy(struct gathering *g, const struct index_row *row)
         .is_folder = row->is_directory,
         .has_selection = row->has_selection || row->is_partial,
         .has_typed_name = row == g->named,
-        .has_rule = has_rule(o, row),
-        .is_outside_rules = is_outside_rules(o, row)};
+        .has_rule = rule_list_covers(o->all, row),
+        .is_outside_rules =
+            rule_list_is_outside(o->all, row, o->destination->directory)};
     number_copy(g, (unsigned)n);
     compare_with_request(o, row, copy);
     if (row->transfer != NULL) {
@@ -460,7 +442,8 @@ static void describe_destination(const struct open_request *o,
         o->attempt != NULL &&
         destination_was_checked(o->destination, item_facts_checked_since_ms(o));
     if (o->target == TARGET_NAMED && o->by != NULL) {
-        f->destination.is_outside_rules = is_outside_rules(o, &item);
+        f->destination.is_outside_rules =
+            rule_list_is_outside(o->all, &item, o->destination->directory);
         f->rival = describe_rival(o);
     }
 }

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "engine/sync/local_copies/copy_request.h"
+#include "engine/sync/local_copies/rule_terms.h"
 
 struct bitfield;
 struct catalog_file;
@@ -56,17 +57,15 @@ void local_copies_start_known(struct core *c, const struct copy_request *w,
                               struct manifest *m, uint64_t request);
 
 /* Queues a download of `f` that no command waits for. Its result is reported in
- * a notice, or to `w->on_result`, until which the returned handle is valid.
- * Returns NULL if the index is full. `e->code` must be 0 on entry. */
+ * a notice, or to `w->rule.on_result`, until which the returned handle is
+ * valid. Returns NULL if the index is full. `e->code` must be 0 on entry. */
 struct open_request *local_copies_enqueue(struct core *c,
                                           const struct copy_request *w,
                                           const struct catalog_file *f,
                                           struct err *e);
 
-/* Registers the callbacks of the follow rules; `f` is borrowed. */
-void local_copies_set_follower(struct core *c, const struct pending_follower *f,
-                               void *arg);
-void *local_copies_follower_arg(const struct core *c);
+/* What the request's rule has asked for, with the present cost. */
+const struct rule_demand *local_copies_demand(const struct open_request *o);
 
 /* The owner wants no result any more. A download that has not begun is dropped;
  * one that has a transfer goes on. */
@@ -93,6 +92,27 @@ enum keep_choice local_copies_keep_choice(const struct command *command);
  * error, and returns true. With --keep alone, warns if a setting lets the trash
  * delete replaced files anyway. */
 bool local_copies_refuse_options(struct core *c, const struct command *command);
+
+/* ---- Rules -------------------------------------------------------------- */
+
+/* `terms` is borrowed in between. Cancel its requests before removing it. */
+void local_copies_add_rule(struct core *c, struct rule_terms *terms);
+void local_copies_remove_rule(struct core *c, struct rule_terms *terms);
+
+/* Recount the budget: the rule's copies below its directory, with unfinished
+ * downloads, kept files and the trash. Returns that sum without the cost of
+ * running updates, whose files may be counted twice. */
+uint64_t local_copies_count_used(struct core *c, struct rule_terms *terms);
+
+/* The bytes that --max still leaves, or UINT64_MAX without a limit. May recount
+ * if `cost` does not seem to fit. */
+uint64_t local_copies_room_left(struct core *c, struct rule_terms *terms,
+                                uint64_t cost);
+
+/* Delete old files from the trash so that `cost` fits under --max, but only if
+ * the setting allows it and the trash is large enough for that. */
+void local_copies_make_room(struct core *c, struct rule_terms *terms,
+                            uint64_t cost);
 
 /* ---- Commands for pending downloads ------------------------------------- */
 

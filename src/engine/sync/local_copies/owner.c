@@ -102,6 +102,7 @@ void local_copies_open(struct core *c)
     for (int list = 0; list < REQUEST_LISTS; list++) {
         TAILQ_INIT(&all->lists[list]);
     }
+    TAILQ_INIT(&all->rules);
     all->authors = map_new();
     all->stalled = map_new();
     /* Leave room for ranks on both sides. */

@@ -19,22 +19,15 @@
 #include "util/map.h"
 #include "util/text.h"
 
-void local_copies_set_follower(struct core *c, const struct pending_follower *f,
-                               void *arg)
+const struct rule_demand *local_copies_demand(const struct open_request *o)
 {
-    c->local_copies->follower = f;
-    c->local_copies->follower_arg = arg;
-}
-
-void *local_copies_follower_arg(const struct core *c)
-{
-    return c->local_copies->follower_arg;
+    return &o->rule;
 }
 
 void local_copies_cancel(struct open_request *o)
 {
-    o->on_result = NULL;
-    o->owner = NULL;
+    o->rule.terms->budget.is_counted = false;
+    o->rule = (struct rule_demand){0};
     if (request_store_row(o) != NULL) {
         request_store_drop(o);
     }

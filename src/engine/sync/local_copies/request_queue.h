@@ -134,8 +134,8 @@ struct open_request {
     struct command *command;
     served_path_cb *on_path;
     struct request_attempt *attempt;
-    request_result_cb *on_result; /* NULL once it is called or canceled */
-    void *owner;
+    /* All zero without a rule, and once that has its result or has canceled. */
+    struct rule_demand rule;
     bool is_pinned;   /* this version, not the newest */
     bool is_anew;     /* it goes to `anew_directory` */
     bool is_unlisted; /* offered by members, not listed by a tracker */
@@ -178,8 +178,7 @@ struct local_copies {
         char *group, *name, *why; /* of the first result */
     } done, failed;
     int64_t tallied_ms;
-    const struct pending_follower *follower; /* or NULL */
-    void *follower_arg;
+    TAILQ_HEAD(, rule_terms) rules;
 };
 
 /* The request that `row` stands for. NULL for a copy, and for NULL. */

@@ -14,8 +14,8 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/reselect.h"
-#include "engine/sync/local_copies/copy_request.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -89,7 +89,6 @@ int request_selection_choose(const struct open_request *o,
 static bool meets_empty_copy(const struct open_request *o,
                              const struct index_row *row)
 {
-    const struct pending_follower *follower = o->all->follower;
     struct file_selection *own;
     bool is_empty;
 
@@ -97,8 +96,7 @@ static bool meets_empty_copy(const struct open_request *o,
         o->only != NULL || row == NULL || row->transfer == NULL) {
         return false;
     }
-    if (row->role == INDEX_MAIN && follower != NULL &&
-        follower->has_rule(o->all->follower_arg, row)) {
+    if (row->role == INDEX_MAIN && rule_list_covers(o->all, row)) {
         return false;
     }
     own = transfer_choice_filter(row->transfer);

@@ -33,6 +33,7 @@
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_source.h"
+#include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "msgq/command.h"
@@ -174,21 +175,25 @@ void request_store_make_ready(struct open_request *o)
     mem_set_string(&o->wait.detail, NULL);
 }
 
-static void tell_owner(struct open_request *o, struct request_result result)
+void request_store_answer_rule(struct open_request *o,
+                               struct request_result result)
 {
-    request_result_cb *on_result = o->on_result;
-    void *owner = o->owner;
+    const struct rule_demand rule = o->rule;
 
-    o->on_result = NULL;
-    o->owner = NULL;
-    if (on_result != NULL) {
-        on_result(owner, result);
+    o->rule = (struct rule_demand){0};
+    if (rule.terms != NULL) {
+        /* A reservation that was not used is returned by the next count. */
+        rule.terms->budget.is_counted &=
+            result.code == 0 && !result.is_superseded;
+        result.cost = rule.cost;
+        rule.on_result(rule.owner, result);
     }
 }
 
 void request_store_free(struct open_request *o)
 {
-    tell_owner(o, (struct request_result){.code = P2P_ECANCELED});
+    request_store_answer_rule(o,
+                              (struct request_result){.code = P2P_ECANCELED});
     leave_list(o);
     destination_unref(o->destination);
     end_attempt(o);
@@ -383,7 +388,8 @@ static void unstore(struct open_request *o)
 
 void request_store_drop(struct open_request *o)
 {
-    tell_owner(o, (struct request_result){.code = P2P_ECANCELED});
+    request_store_answer_rule(o,
+                              (struct request_result){.code = P2P_ECANCELED});
     unstore(o);
     request_store_free(o);
 }
@@ -502,7 +508,8 @@ static void replace_twin(struct open_request *o)
     }
     unstore(twin);
     if (twin->request == 0) {
-        tell_owner(twin, (struct request_result){.is_superseded = true});
+        request_store_answer_rule(
+            twin, (struct request_result){.is_superseded = true});
         request_store_free(twin);
     } else if (twin->list == REQUESTS_ASIDE) {
         /* The twin has lost its row, so nobody could resume it. */
@@ -763,7 +770,8 @@ void request_store_tally(struct open_request *o, int code, const char *why)
     struct request_tally *y = code == 0 ? &o->all->done : &o->all->failed;
 
     if (!o->traits->reports_itself) {
-        tell_owner(o, (struct request_result){.code = code, .why = why});
+        request_store_answer_rule(
+            o, (struct request_result){.code = code, .why = why});
         return;
     }
     if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&

@@ -57,7 +57,11 @@ struct index_row *request_store_row(const struct open_request *o);
 /* Removes that row from the index. The entry in profile.db stays. */
 void request_store_hide(struct open_request *o);
 
-/* Cancels `o` for good: tells its follower, deletes its row and its entry in
+/* Gives the rule of `o` its result, unless it has none or has had it. */
+void request_store_answer_rule(struct open_request *o,
+                               struct request_result result);
+
+/* Cancels `o` for good: tells its rule, deletes its row and its entry in
  * profile.db, and frees it. */
 void request_store_drop(struct open_request *o);
 /* Frees `o`, and tells an owner that still waits. It touches neither the index
@@ -66,7 +70,7 @@ void request_store_free(struct open_request *o);
 void request_store_free_attempt(struct request_attempt *a);
 
 /* Records the result of a download that no command waits for: tells its
- * follower, or else counts it for the next summary notice. `code` is 0 on
+ * rule, or else counts it for the next summary notice. `code` is 0 on
  * success. */
 void request_store_tally(struct open_request *o, int code, const char *why);
 

@@ -105,8 +105,10 @@ struct open_request *local_copies_enqueue(struct core *c,
         request_store_drop(o);
         return NULL;
     }
-    o->on_result = w->on_result;
-    o->owner = w->owner;
+    o->rule = w->rule;
+    if (o->rule.terms != NULL) {
+        o->rule.terms->budget.used += o->rule.cost;
+    }
     if (w->is_paused && o->is_stored) {
         request_store_set_paused(o, true);
     }

@@ -27,6 +27,7 @@
 #include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/local_copies/step_admit.h"
 #include "engine/sync/local_copies/step_open.h"
 #include "engine/sync/local_copies/step_result.h"
 #include "engine/sync/transfer/transfer.h"
@@ -158,6 +159,9 @@ static bool choose_at(const struct running_step *s, struct transfer_ask *ask)
     }
     if (row->lacks_consent && hidden_consent_refuse(o, m, row)) {
         return false; /* it would add dotfiles that were excluded so far */
+    }
+    if (o->rule.terms != NULL && o->filter != NULL) {
+        step_admit_tally(o, o->rule.terms->words, m);
     }
     filter = request_selection_filter(o, m, row);
     ask->filter_changes = request_selection_changes(o, m, row);

@@ -7,21 +7,17 @@
 #include <stdlib.h>
 
 #include "engine/local/index/indexrow.h"
-#include "engine/local/selection/selection.h"
-#include "engine/local/selection/selection_internal.h"
-#include "engine/sync/local_copies/copy_request.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_path.h"
 #include "engine/sync/local_copies/request_queue.h"
-#include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step.h"
+#include "engine/sync/local_copies/step_admit.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
-#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -64,54 +60,18 @@ enum step_end step_settle_path(const struct running_step *s)
     return STEP_DONE;
 }
 
-static void on_admitted(void *attempt, const struct err *e,
-                        const char *directory, const char *file_name)
-{
-    struct open_request *o = request_attempt_resume(attempt);
-
-    if (o == NULL || e == NULL) {
-        return;
-    }
-    if (e->code != 0) {
-        o->attempt->err = *e;
-        request_attempt_refuse(o);
-    } else {
-        o->attempt->directory = mem_strdup(directory);
-        o->attempt->file_name = mem_strdup(file_name);
-        o->attempt->on_answer(o, NULL);
-    }
-}
-
-static void ask_rule(struct open_request *o, const struct index_row *base)
-{
-    struct request_attempt *a = o->attempt;
-    struct file_selection *filter =
-        request_selection_filter(o, a->manifest, base);
-    const struct pending_admission question = {
-        .listing = &a->listing,
-        .manifest = a->manifest,
-        .filter = filter,
-        .directory = o->destination->directory,
-        .file_name = o->file_name,
-        .has_consent = a->copy_has_consent};
-
-    o->all->follower->admit(o->owner, &question, on_admitted,
-                            request_attempt_await(o, false));
-    selection_clear(&filter);
-}
-
 enum step_end step_settle_new_path(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
 
-    if (o->traits->needs_admission && o->owner == NULL) {
+    if (o->traits->needs_admission && o->rule.terms == NULL) {
         request_attempt_set_error(o, P2P_ECANCELED, _("canceled"));
         request_attempt_refuse(o);
         return STEP_RETURNED;
     }
     if (o->traits->needs_admission) {
-        ask_rule(o, s->base);
+        step_admit(o, s->base);
         return STEP_RETURNED;
     }
     mem_set_string(&a->directory, o->destination->directory);

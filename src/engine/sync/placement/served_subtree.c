@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_subtree.h"
+#include "engine/sync/placement/served_subtree.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +17,7 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-struct follow_subtree {
+struct served_subtree {
     char *prefix;
     char *path;         /* with a last slash; or NULL */
     struct map *chosen; /* a set of "BY/NAME"; NULL: all */
@@ -25,9 +25,9 @@ struct follow_subtree {
     bool has_told;
 };
 
-struct follow_subtree *follow_subtree_new(const char *prefix, const char *path)
+struct served_subtree *served_subtree_new(const char *prefix, const char *path)
 {
-    const struct follow_subtree s = {
+    const struct served_subtree s = {
         .prefix = mem_strdup(prefix),
         .path = path != NULL ? mem_printf("%s/", path) : NULL,
         .lost = map_new()};
@@ -35,7 +35,7 @@ struct follow_subtree *follow_subtree_new(const char *prefix, const char *path)
     return mem_dup(&s, sizeof s);
 }
 
-void follow_subtree_free(struct follow_subtree *s)
+void served_subtree_free(struct served_subtree *s)
 {
     if (s != NULL) {
         free(s->prefix);
@@ -46,23 +46,23 @@ void follow_subtree_free(struct follow_subtree *s)
     }
 }
 
-char *follow_subtree_name(const struct follow_subtree *s)
+char *served_subtree_name(const struct served_subtree *s)
 {
     return s->path != NULL ? mem_strndup(s->path, strlen(s->path) - 1)
                            : name_fold_path(s->prefix);
 }
 
-bool follow_subtree_has_path(const struct follow_subtree *s)
+bool served_subtree_has_path(const struct served_subtree *s)
 {
     return s->path != NULL;
 }
 
-const char *follow_subtree_prefix(const struct follow_subtree *s)
+const char *served_subtree_prefix(const struct served_subtree *s)
 {
     return s->prefix;
 }
 
-void follow_subtree_add(struct follow_subtree *s, const char *by,
+void served_subtree_add(struct served_subtree *s, const char *by,
                         const char *name)
 {
     char *key = mem_join(by, name);
@@ -74,7 +74,7 @@ void follow_subtree_add(struct follow_subtree *s, const char *by,
     free(key);
 }
 
-static int choose_named(struct follow_subtree *s, const struct catalog *k,
+static int choose_named(struct served_subtree *s, const struct catalog *k,
                         const char *names, struct err *e)
 {
     char *lines = mem_strdup(names);
@@ -84,14 +84,14 @@ static int choose_named(struct follow_subtree *s, const struct catalog *k,
             catalog_choose(k, strsep(&rest, "\n"), e);
 
         if (f != NULL) {
-            follow_subtree_add(s, f->by, f->name);
+            served_subtree_add(s, f->by, f->name);
         }
     }
     free(lines);
     return e->code;
 }
 
-int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
+int served_subtree_choose(struct served_subtree *s, const struct catalog *k,
                           const char *names, struct err *e)
 {
     const struct catalog_file *f;
@@ -100,7 +100,7 @@ int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
         return choose_named(s, k, names, e);
     }
     for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
-        if (f->publisher != NULL && follow_subtree_covers(s, f->by, f->name)) {
+        if (f->publisher != NULL && served_subtree_covers(s, f->by, f->name)) {
             return 0;
         }
     }
@@ -108,7 +108,7 @@ int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
                    _("there is no such file; 'ls GROUP' shows all"));
 }
 
-static bool is_chosen(const struct follow_subtree *s, const char *by,
+static bool is_chosen(const struct served_subtree *s, const char *by,
                       const char *name)
 {
     char *key = mem_join(by, name);
@@ -118,7 +118,7 @@ static bool is_chosen(const struct follow_subtree *s, const char *by,
     return is;
 }
 
-bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
+bool served_subtree_covers(const struct served_subtree *s, const char *by,
                            const char *name)
 {
     if (s == NULL) {
@@ -131,7 +131,7 @@ bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
            (s->chosen == NULL || is_chosen(s, by, name));
 }
 
-bool follow_subtree_contains(const struct follow_subtree *s,
+bool served_subtree_contains(const struct served_subtree *s,
                              const struct manifest *m)
 {
     return s == NULL || s->path == NULL ||
@@ -139,10 +139,10 @@ bool follow_subtree_contains(const struct follow_subtree *s,
             strncmp(m->served_path, s->path, strlen(s->path)) == 0);
 }
 
-bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
+bool served_subtree_admits(struct served_subtree *s, struct core *c,
                            const char *group, const struct manifest *m)
 {
-    if (follow_subtree_contains(s, m)) {
+    if (served_subtree_contains(s, m)) {
         return true;
     }
     if (!s->has_told && name_fold_is_below(m->name, s->prefix)) {
@@ -154,7 +154,7 @@ bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
     return false;
 }
 
-void follow_subtree_set_lost(struct follow_subtree *s, const char *by,
+void served_subtree_set_lost(struct served_subtree *s, const char *by,
                              const char *name, bool is_lost)
 {
     if (s != NULL) {
@@ -166,7 +166,7 @@ void follow_subtree_set_lost(struct follow_subtree *s, const char *by,
     }
 }
 
-char *follow_subtree_describe_lost(const struct follow_subtree *s)
+char *served_subtree_describe_lost(const struct served_subtree *s)
 {
     const unsigned count = s != NULL ? (unsigned)map_count(s->lost) : 0;
     const char *name;

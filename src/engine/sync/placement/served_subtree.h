@@ -1,58 +1,58 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_subtree: the part of a group that `get` of a served directory fetches.
+/* served_subtree: the part of a group that `get` of a served directory fetches.
  * Such a `get` runs as a rule with --once and --into that covers only these
  * items. No I/O. */
-#ifndef P2P_ENGINE_FOLLOW_SUBTREE_H
-#define P2P_ENGINE_FOLLOW_SUBTREE_H
+#ifndef P2P_ENGINE_SERVED_SUBTREE_H
+#define P2P_ENGINE_SERVED_SUBTREE_H
 
 #include <stdbool.h>
 
 struct catalog;
 struct core;
 struct err;
-struct follow_subtree;
+struct served_subtree;
 struct manifest;
 
 /* The files whose manifests put them below `path`. If that is NULL, the items
  * that lists show below `prefix` (util/name_fold.h). */
-struct follow_subtree *follow_subtree_new(const char *prefix, const char *path);
-void follow_subtree_free(struct follow_subtree *s); /* NULL is allowed. */
+struct served_subtree *served_subtree_new(const char *prefix, const char *path);
+void served_subtree_free(struct served_subtree *s); /* NULL is allowed. */
 
 /* Returns the directory's path for display; free(). */
-char *follow_subtree_name(const struct follow_subtree *s);
+char *served_subtree_name(const struct served_subtree *s);
 
-const char *follow_subtree_prefix(const struct follow_subtree *s);
+const char *served_subtree_prefix(const struct served_subtree *s);
 
 /* Whether `s` was made with a path. */
-bool follow_subtree_has_path(const struct follow_subtree *s);
+bool served_subtree_has_path(const struct served_subtree *s);
 
 /* Narrow `s` to the items `names`, one per line, unless that is NULL. Returns
  * 0, or an error if one of them, or the whole directory, is not in `k`. */
-int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
+int served_subtree_choose(struct served_subtree *s, const struct catalog *k,
                           const char *names, struct err *e);
 
 /* Narrow `s` to the items that are added in this way. */
-void follow_subtree_add(struct follow_subtree *s, const char *by,
+void served_subtree_add(struct served_subtree *s, const char *by,
                         const char *name);
 
 /* Whether the item may belong to `s`, by its name. NULL covers every item. */
-bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
+bool served_subtree_covers(const struct served_subtree *s, const char *by,
                            const char *name);
 
 /* Whether the manifest of a covered item confirms that. */
-bool follow_subtree_contains(const struct follow_subtree *s,
+bool served_subtree_contains(const struct served_subtree *s,
                              const struct manifest *m);
 
 /* The same for a download. A notice tells of the
  * first item that lists show in the directory, but that lies elsewhere. */
-bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
+bool served_subtree_admits(struct served_subtree *s, struct core *c,
                            const char *group, const struct manifest *m);
 
 /* Note whether an item was withdrawn before it arrived. `s` may be NULL. */
-void follow_subtree_set_lost(struct follow_subtree *s, const char *by,
+void served_subtree_set_lost(struct served_subtree *s, const char *by,
                              const char *name, bool is_lost);
 
 /* Returns an error text about such items, or NULL if there is none; free(). */
-char *follow_subtree_describe_lost(const struct follow_subtree *s);
+char *served_subtree_describe_lost(const struct served_subtree *s);
 
-#endif /* P2P_ENGINE_FOLLOW_SUBTREE_H */
+#endif /* P2P_ENGINE_SERVED_SUBTREE_H */

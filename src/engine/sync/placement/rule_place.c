@@ -7,7 +7,7 @@
  */
 #include "config.h"
 
-#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/placement/rule_place.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -25,7 +25,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/trash/trash.h"
-#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/placement/listed_files.h"
 #include "engine/sync/path_check/path_root.h"
 #include "util/clock.h"
 #include "util/fd.h"
@@ -35,7 +35,9 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-char *follow_place_component(const char *name)
+const char rule_place_lane[] = "rules";
+
+char *rule_place_component(const char *name)
 {
     char *out = mem_strdup(name);
 
@@ -67,7 +69,7 @@ static bool has_value(struct profiledb *db, char *key, const char *value,
     return result;
 }
 
-static int check_disk(struct profiledb *db, const struct follow_place *p,
+static int check_disk(struct profiledb *db, const struct rule_place *p,
                       struct err *e)
 {
     return mounts_is_below(p->directory, p->top)
@@ -88,7 +90,7 @@ static int refuse(const char *path, struct err *e)
 /* Mark the directory at `path` as ours, if it is empty, has only files that are
  * served below `served`, or is adopted. A directory with an item's mark belongs
  * to that item. */
-static int claim(struct profiledb *db, const struct follow_place *p,
+static int claim(struct profiledb *db, const struct rule_place *p,
                  const char *path, const char *served, struct err *e)
 {
     static const struct xattr_tag own = {.version = "follow"};
@@ -105,7 +107,7 @@ static int claim(struct profiledb *db, const struct follow_place *p,
 
     if (!is_ours && !p->adopts && place_has_entries(path)) {
         rv = p->known == NULL ? P2P_EAGAIN
-             : is_marked || !follow_known_has_only_served(p->known, path,
+             : is_marked || !listed_files_has_only_served(p->known, path,
                                                           p->author, served)
                  ? refuse(path, e)
                  : 0;
@@ -123,8 +125,8 @@ static int claim(struct profiledb *db, const struct follow_place *p,
 /* The directory is claimed only if a rule has put the file there. `get` may put
  * a served file anywhere, but names it after its item, not after the last
  * component of its served path. */
-int follow_place_check(struct profiledb *db, const struct manifest *m,
-                       struct follow_place *p, struct err *e)
+int rule_place_check(struct profiledb *db, const struct manifest *m,
+                     struct rule_place *p, struct err *e)
 {
     const char *slash =
         m->served_path != NULL ? strrchr(m->served_path, '/') : NULL;
@@ -142,8 +144,8 @@ int follow_place_check(struct profiledb *db, const struct manifest *m,
     return rv;
 }
 
-static int move_aside(struct follow_place *p, const char *name,
-                      bool is_directory, const char *word, struct err *e)
+static int move_aside(struct rule_place *p, const char *name, bool is_directory,
+                      const char *word, struct err *e)
 {
     const int dir = open(p->directory, O_PATH | O_CLOEXEC);
     const time_t now = (time_t)(clock_wall_ms() / 1000);
@@ -168,7 +170,7 @@ static int move_aside(struct follow_place *p, const char *name,
 /* Make room for the path component `name`: rename withdrawn downloads that are
  * there. Anything else at the last component is left for the download to
  * judge. */
-static int clear_way(struct follow_place *p, const char *name, bool is_last,
+static int clear_way(struct rule_place *p, const char *name, bool is_last,
                      struct err *e)
 {
     char *path = mem_join(p->directory, name);
@@ -179,7 +181,7 @@ static int clear_way(struct follow_place *p, const char *name, bool is_last,
         rv = 0;
     } else if (p->known == NULL) {
         rv = P2P_EAGAIN;
-    } else if (follow_known_has_only_withdrawn(p->known, path)) {
+    } else if (listed_files_has_only_withdrawn(p->known, path)) {
         rv = move_aside(p, name, S_ISDIR(st.st_mode), "withdrawn", e);
     } else if (!is_last) {
         rv = p->adopts ? move_aside(p, name, false, "my changes", e)
@@ -189,7 +191,7 @@ static int clear_way(struct follow_place *p, const char *name, bool is_last,
     return rv;
 }
 
-static int enter(struct profiledb *db, struct follow_place *p, const char *name,
+static int enter(struct profiledb *db, struct rule_place *p, const char *name,
                  const char *served, struct err *e)
 {
     char *path = mem_join(p->directory, name);
@@ -208,7 +210,7 @@ static int enter(struct profiledb *db, struct follow_place *p, const char *name,
 /* ---- A new item --------------------------------------------------------- */
 
 static bool owns(struct profiledb *db, const char *name,
-                 const struct follow_place *p, bool may_take)
+                 const struct rule_place *p, bool may_take)
 {
     return has_value(db, mem_printf("top %s/%s", p->directory, name), p->by,
                      may_take);
@@ -217,8 +219,7 @@ static bool owns(struct profiledb *db, const char *name,
 /* Whether the item at `relative` would replace a withdrawn original of the
  * user's, or lie inside one. An original that contains the rule's directory
  * counts only if the path exists, so it may still get new files. */
-static bool overlaps_original(struct profiledb *db,
-                              const struct follow_place *p,
+static bool overlaps_original(struct profiledb *db, const struct rule_place *p,
                               const char *relative)
 {
     const size_t end =
@@ -237,13 +238,13 @@ static bool overlaps_original(struct profiledb *db,
 /* Claim the top-level `*name`, or replace it by "NAME (bob).EXT" if it belongs
  * to another member. If the profile with the owners was lost, only an existing
  * "NAME (bob)" on the disk shows that bob came second. */
-static int claim_top(struct profiledb *db, const struct follow_place *p,
+static int claim_top(struct profiledb *db, const struct rule_place *p,
                      const char *relative, char **name, bool is_file,
                      struct err *e)
 {
     const char *dot = is_file ? strrchr(*name + 1, '.') : NULL;
     size_t stem = dot != NULL ? (size_t)(dot - *name) : strlen(*name);
-    char *user = follow_place_component(p->user);
+    char *user = rule_place_component(p->user);
     char *second =
         mem_printf("%.*s (%s)%s", (int)stem, *name, user, *name + stem);
 
@@ -263,8 +264,8 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
                          p->directory, second);
 }
 
-bool follow_place_has_given(struct profiledb *db, const char *directory,
-                            const char *name)
+bool rule_place_has_given(struct profiledb *db, const char *directory,
+                          const char *name)
 {
     char *key = mem_printf("top %s/%s", directory, name);
     const int rv =
@@ -291,12 +292,12 @@ static char *first_component(const char *path)
     return safe;
 }
 
-char *follow_place_top_name(const struct manifest *m)
+char *rule_place_top_name(const struct manifest *m)
 {
     return first_component(path_of(m));
 }
 
-bool follow_place_is_at(const struct manifest *m, const char *relative)
+bool rule_place_is_at(const struct manifest *m, const char *relative)
 {
     const char *path = path_of(m);
 
@@ -317,8 +318,8 @@ bool follow_place_is_at(const struct manifest *m, const char *relative)
     }
 }
 
-int follow_place_prepare(struct profiledb *db, const struct manifest *m,
-                         struct follow_place *p, struct err *e)
+int rule_place_prepare(struct profiledb *db, const struct manifest *m,
+                       struct rule_place *p, struct err *e)
 {
     const char *path = path_of(m);
     int rv = check_disk(db, p, e);

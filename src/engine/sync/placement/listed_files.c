@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/placement/listed_files.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -17,7 +17,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-struct follow_known {
+struct listed_files {
     unsigned refs;
     struct map *served;    /* "BY SIZE NAME" */
     struct map *withdrawn; /* "SIZE PATH"; a staging file has size 0 */
@@ -58,7 +58,7 @@ static bool is_listed(const struct catalog *k, const struct index_row *row)
 
 /* Checks the catalog instead of `row->is_withdrawn`, because a computer that
  * was off has missed the notice of the withdrawal. */
-bool follow_known_is_withdrawn(const struct catalog *k,
+bool listed_files_is_withdrawn(const struct catalog *k,
                                const struct index_row *row)
 {
     return !row->is_original && !row->is_directory && row->pending == NULL &&
@@ -78,10 +78,10 @@ static void add_withdrawn(struct map *set, const struct index_row *row)
     free(staging);
 }
 
-struct follow_known *follow_known_new(const struct catalog *k,
+struct listed_files *listed_files_new(const struct catalog *k,
                                       const struct index *x, const char *group)
 {
-    const struct follow_known known = {1, map_new(), map_new(), map_new()};
+    const struct listed_files known = {1, map_new(), map_new(), map_new()};
     const struct catalog_file *f;
     const struct index_row *row;
     size_t cursor = 0;
@@ -95,14 +95,14 @@ struct follow_known *follow_known_new(const struct catalog *k,
         if (row->state >= INDEX_COMPLETE && !row->is_original) {
             add(known.served, served_key(row->by, row->size, row->name));
         }
-        if (follow_known_is_withdrawn(k, row)) {
+        if (listed_files_is_withdrawn(k, row)) {
             add_withdrawn(known.withdrawn, row);
         }
     }
     return mem_dup(&known, sizeof known);
 }
 
-struct follow_known *follow_known_ref(struct follow_known *known)
+struct listed_files *listed_files_ref(struct listed_files *known)
 {
     if (known != NULL) {
         known->refs++;
@@ -110,7 +110,7 @@ struct follow_known *follow_known_ref(struct follow_known *known)
     return known;
 }
 
-void follow_known_unref(struct follow_known *known)
+void listed_files_unref(struct listed_files *known)
 {
     if (known != NULL && --known->refs == 0) {
         map_free(known->served, NULL);
@@ -123,7 +123,7 @@ void follow_known_unref(struct follow_known *known)
 /* ---- On the disk -------------------------------------------------------- */
 
 struct search {
-    const struct follow_known *known;
+    const struct listed_files *known;
     bool (*fits)(const struct search *s, const char *path, uint64_t size);
     const char *by, *served;
     size_t top_length, files;
@@ -183,7 +183,7 @@ static bool all_fit(struct search *s, const char *path, unsigned depth)
     return result;
 }
 
-bool follow_known_has_only_served(struct follow_known *known, const char *path,
+bool listed_files_has_only_served(struct listed_files *known, const char *path,
                                   const char *by, const char *served)
 {
     struct search s = {known, is_served, by, served, strlen(path), 0};
@@ -195,7 +195,7 @@ bool follow_known_has_only_served(struct follow_known *known, const char *path,
     return false;
 }
 
-bool follow_known_has_only_withdrawn(struct follow_known *known,
+bool listed_files_has_only_withdrawn(struct listed_files *known,
                                      const char *path)
 {
     struct search s = {.known = known, .fits = is_withdrawn};

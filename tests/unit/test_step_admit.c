@@ -9,9 +9,11 @@
 
 #include "engine/group/history/group.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_admit.h"
-#include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/local_copies/step_admit.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "net/loop.h"
@@ -19,17 +21,16 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static void ignore_timer(void *arg)
+static void on_result(void *code, struct request_result result)
 {
-    (void)arg;
+    *(int *)code = result.code;
 }
 
-static void on_admitted(void *code, const struct err *e, const char *directory,
-                        const char *file_name)
+static void on_admitted(struct open_request *o, const struct group *ready)
 {
-    (void)directory;
-    (void)file_name;
-    *(int *)code = e->code;
+    (void)ready;
+    request_store_answer_rule(o, (struct request_result){0});
+    request_store_drop(o);
 }
 
 /* Admits a file whose place is taken. The worker then asks for the group's list
@@ -37,35 +38,28 @@ static void on_admitted(void *code, const struct err *e, const char *directory,
 static int admit_over_obstacle(bool logs_out)
 {
     const struct listing l = club_listing(the_club.bob, "a", 1);
-    struct manifest *m = sample_single("a", 1, CLUB_PIECE);
     char *top = sample_directory();
-    struct follows all = {.core = &lab.core,
-                          .soon = timer_new(lab.core.loop, ignore_timer, NULL)};
-    struct follow_rule *r;
-    struct follow_item *i;
+    char group[] = "club";
+    struct rule_terms terms = {.group = group, .directory = top};
+    struct open_request *o =
+        request_store_new(lab.core.local_copies, group, l.name, top);
     int code = 1;
 
-    TAILQ_INIT(&all.rules);
-    follow_waits_open(&all.waits, profile_db(lab.core.profile));
-    r = follow_rule_new(&all, group_key(group_find(&lab.core, "club")), "club",
-                        NULL, NULL);
-    r->directory = mem_strdup(top);
-    i = follow_rule_item(r, l.by, l.name, true);
+    request_store_bind(o, &l);
+    request_attempt_begin(o);
+    o->rule = (struct rule_demand){
+        .terms = &terms, .on_result = on_result, .owner = &code};
+    o->attempt->listing = l;
+    o->attempt->manifest = sample_single("a", 1, CLUB_PIECE);
+    o->attempt->on_answer = on_admitted;
     sample_write(top, "a", 2);
 
-    follow_admit_follower.admit(i,
-                                &(struct pending_admission){.listing = &l,
-                                                            .manifest = m,
-                                                            .directory = top},
-                                on_admitted, &code);
+    step_admit(o, NULL);
     the_club.is_forgotten = logs_out;
     itemlab_settle();
 
-    follow_rule_free(r);
-    follow_waits_close(&all.waits);
-    timer_free(all.soon);
+    rule_terms_expire(&terms, INT64_MAX);
     sample_remove(top);
-    manifest_free(m);
     return code;
 }
 

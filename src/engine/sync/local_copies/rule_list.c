@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/local_copies/rule_list.h"
+
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/placement/listed_files.h"
+#include "util/text.h"
+
+void local_copies_add_rule(struct core *c, struct rule_terms *terms)
+{
+    TAILQ_INSERT_TAIL(&c->local_copies->rules, terms, link);
+}
+
+void local_copies_remove_rule(struct core *c, struct rule_terms *terms)
+{
+    TAILQ_REMOVE(&c->local_copies->rules, terms, link);
+    listed_files_unref(terms->known);
+    terms->known = NULL;
+}
+
+bool rule_list_covers(const struct local_copies *all,
+                      const struct index_row *row)
+{
+    const struct rule_terms *rule = TAILQ_FIRST(&all->rules);
+
+    while (rule != NULL &&
+           !rule_terms_cover(rule, row->group_id, row->by, row->name)) {
+        rule = TAILQ_NEXT(rule, link);
+    }
+    return rule != NULL;
+}
+
+bool rule_list_is_outside(const struct local_copies *all,
+                          const struct index_row *row, const char *directory)
+{
+    const struct rule_terms *rule;
+    bool is_covered = false;
+
+    TAILQ_FOREACH(rule, &all->rules, link)
+    {
+        if (rule->is_once ||
+            !rule_terms_cover(rule, row->group_id, row->by, row->name)) {
+            continue;
+        }
+        if (mounts_is_below(directory, rule->directory)) {
+            return false;
+        }
+        is_covered = true;
+    }
+    return is_covered;
+}
+
+const struct rule_terms *rule_list_find_stored(const struct local_copies *all,
+                                               const struct rule_terms *terms,
+                                               const char *by, const char *name)
+{
+    const struct rule_terms *rule, *of_group = NULL;
+
+    TAILQ_FOREACH(rule, &all->rules, link)
+    {
+        if (rule->is_once || strcmp(rule->key, terms->key) != 0) {
+            continue;
+        }
+        if (text_equal(rule->name, name) && text_equal(rule->by, by)) {
+            return rule;
+        }
+        of_group = rule->name == NULL ? rule : of_group;
+    }
+    return of_group;
+}

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: MIT */
+/* Key in the table "follows":
+ *
+ *   "job GROUP_KEY BY PATH"   the --into directory that the copy at PATH was
+ *                             made for
+ */
+#include "config.h"
+
+#include "engine/sync/placement/job_mark.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/profiledb.h"
+#include "util/mem.h"
+
+static char *make_key(struct job_copy copy)
+{
+    return mem_printf("job %s %s %s/%s", copy.group_key, copy.by,
+                      copy.directory, copy.file_name);
+}
+
+void job_mark_store(struct profiledb *db, struct job_copy copy,
+                    const char *into)
+{
+    char *key = make_key(copy);
+
+    profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), into, strlen(into));
+    free(key);
+}
+
+bool job_mark_is_for_other(struct profiledb *db, struct job_copy copy,
+                           const char *into)
+{
+    char *key = make_key(copy);
+    uint8_t *stored = NULL;
+    const bool is = profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key),
+                                  &stored, NULL) == 0 &&
+                    strcmp((char *)stored, into) != 0;
+
+    free(stored);
+    free(key);
+    return is;
+}
