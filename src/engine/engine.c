@@ -391,7 +391,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     local_copies_load(&e->core, e->check_days);
-    follows_open(&e->core, engine_show_lists, status_is_dismissed);
+    follows_open(&e->core, engine_show_lists);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
     oldfiles_finish(&e->core);
@@ -471,6 +471,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     c->on_restored = webcover_restored;
+    c->is_dismissed = status_is_dismissed;
     c->diary = diary_new(c, engine_show_lists);
     download_hook_open(c, setup->download_program);
     c->news = newscmd_new(c, engine_show_lists);

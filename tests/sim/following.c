@@ -97,7 +97,7 @@ static bool is_left_alone(const struct follow_rule *rule)
                    !keeping_excludes(rule->terms.words, album_paths[i]);
     }
     return !selects || (world->role == ROLE_AUTHOR && world->has_original &&
-                        !rule->updates_original);
+                        !rule->terms.updates_original);
 }
 
 static void trace_entries(const struct rows *list)
@@ -172,7 +172,7 @@ void following_check(const struct rows *list)
     counters_add(COUNT_RESTS, 1);
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (!rule->terms.is_once) {
+        if (!follow_rule_is_once(rule)) {
             is_behind |= check_rule(rule);
         }
     }

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/sync/follow/follow_obstacle.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -55,11 +54,12 @@ static void check_entries(const struct follow_item *i, const char *why,
 
 static void check_item(const struct follow_item *i, const struct rows *list)
 {
-    const struct index_row *row = follow_order_row(i);
+    const struct index_row *row = local_copies_rule_row(&i->request);
     char *why, *of_rule;
 
-    if (i->state != FOLLOW_COMING || row == NULL || row->is_standby ||
-        follow_order_is_moving(i) || follow_obstacle_is_failing(i)) {
+    if (i->request.obstacle != OBSTACLE_DOWNLOAD || row == NULL ||
+        row->is_standby || local_copies_is_moving(&i->request) ||
+        follow_obstacle_is_failing(i)) {
         return;
     }
     why = copy_describe(sim_core(), row).reason;
@@ -84,8 +84,9 @@ void obstacles_check(const struct rows *list)
         const struct follow_item *i;
         size_t cursor = 0;
 
-        while (!rule->terms.is_once &&
-               (i = map_next(rule->items, &cursor, NULL, NULL)) != NULL) {
+        while (!follow_rule_is_once(rule) &&
+               (i = map_next(rule->terms.requests, &cursor, NULL, NULL)) !=
+                   NULL) {
             check_item(i, list);
         }
     }

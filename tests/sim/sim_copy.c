@@ -54,13 +54,6 @@ static size_t notice_count;
 
 /* ---- The engine --------------------------------------------------------- */
 
-static bool is_never_dismissed(struct core *c, const struct index_row *row)
-{
-    (void)c;
-    (void)row;
-    return false;
-}
-
 static void ignore_core(struct core *c)
 {
     (void)c;
@@ -138,7 +131,7 @@ static void start_engine(struct core *c)
     played_group_open(c);
     local_copies_load(c, 0);
     places_note_start(c->index);
-    follows_open(c, ignore_core, is_never_dismissed);
+    follows_open(c, ignore_core);
     mirrors_load(c->mirrors);
     if (world->sends_all) {
         sim_status_open(c);

@@ -40,7 +40,9 @@ static int admit_over_obstacle(bool logs_out)
     const struct listing l = club_listing(the_club.bob, "a", 1);
     char *top = sample_directory();
     char group[] = "club";
-    struct rule_terms terms = {.group = group, .directory = top};
+    struct rule_terms terms = {.traits = request_source_traits(SOURCE_RULE),
+                               .group = group,
+                               .directory = top};
     struct open_request *o =
         request_store_new(lab.core.local_copies, group, l.name, top);
     int code = 1;

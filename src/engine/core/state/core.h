@@ -172,6 +172,8 @@ struct core {
     /* webcover_published(); may be NULL. */
     void (*on_published)(struct core *c, const struct listing *l,
                          const struct manifest *m, uint64_t request);
+    /* status_is_dismissed(); may be NULL. */
+    bool (*is_dismissed)(struct core *c, const struct index_row *row);
     /* webcover_restored(); may be NULL. */
     void (*on_restored)(struct core *c, const struct index_row *row);
     /* An entry of a group's file list has changed. May be NULL. */

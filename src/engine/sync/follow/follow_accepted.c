@@ -211,8 +211,8 @@ static void load_file(void *rule, const struct profiledb_row *row)
         *slash = '\0';
         served_subtree_add(r->terms.subtree, by, slash + 1);
         i = follow_rule_item(r, by, slash + 1, true);
-        i->state = FOLLOW_WANTED;
-        i->may_adopt = r->accepted->adopts;
+        local_copies_postpone(&i->request);
+        i->request.may_adopt = r->accepted->adopts;
     }
     free(key);
 }
@@ -234,10 +234,10 @@ static bool read_rule(struct follows *all, const char *id,
         return false;
     }
     r = follow_rule_new(all, key, group, NULL, NULL);
-    r->terms.is_once = r->terms.is_confined = true;
+    r->terms.traits = request_source_traits(SOURCE_TREE);
     r->terms.directory = mem_strdup(directory);
     r->terms.takes_hidden = takes_hidden;
-    r->start = path_survey_new(directory);
+    r->terms.survey = path_survey_new(directory);
     r->terms.subtree = served_subtree_new(prefix, NULL);
     r->progress_ms = follow_rule_now_ms(r);
     r->needs_stored_list = true;
@@ -273,7 +273,8 @@ void follow_accepted_load_all(struct follows *all)
 
 bool follow_accepted_excludes(const struct follow_item *i)
 {
-    return i->rule->accepted != NULL && find(i->rule, i->by, i->name) == NULL;
+    return i->rule->accepted != NULL &&
+           find(i->rule, i->request.by, i->name) == NULL;
 }
 
 void follow_accepted_finish(const struct follow_item *i)
@@ -281,7 +282,7 @@ void follow_accepted_finish(const struct follow_item *i)
     struct follow_accepted *a = i->rule->accepted;
 
     if (a != NULL) {
-        char *key = file_key(a, i->by, i->name);
+        char *key = file_key(a, i->request.by, i->name);
 
         a->is_canceled |= follow_accepted_is_removed(i);
         free(map_remove_text(a->files, key));
@@ -321,14 +322,14 @@ void follow_accepted_note_pause(struct follow_rule *r,
 
 bool follow_accepted_is_removed(const struct follow_item *i)
 {
-    const struct accepted_file *f = find(i->rule, i->by, i->name);
+    const struct accepted_file *f = find(i->rule, i->request.by, i->name);
 
     return f != NULL && f->is_removed;
 }
 
 bool follow_accepted_is_paused(const struct follow_item *i)
 {
-    const struct accepted_file *f = find(i->rule, i->by, i->name);
+    const struct accepted_file *f = find(i->rule, i->request.by, i->name);
 
     return f != NULL && f->is_paused;
 }

@@ -9,7 +9,6 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/lookup/word_check.h"
@@ -42,11 +41,12 @@ static bool awaits_lists(const struct follow_rule *r)
     size_t cursor = 0;
 
     do {
-        i = map_next(r->items, &cursor, NULL, NULL);
-    } while (i != NULL && !i->is_dirty &&
-             !(needs_lists && i->request != NULL &&
-               local_copies_demand(i->request)->tallies) &&
-             !(i->search_ms != 0 && i->searches == 0));
+        i = map_next(r->terms.requests, &cursor, NULL, NULL);
+    } while (
+        i != NULL && !i->request.is_dirty &&
+        !(needs_lists && i->request.download != NULL &&
+          local_copies_demand(i->request.download)->tallies) &&
+        !(i->request.move.search_ms != 0 && i->request.move.searches == 0));
     return i != NULL || !r->is_walked;
 }
 
@@ -58,15 +58,17 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
     /* A rule for another directory does not update the user's original. */
     row->untouched =
         text_equal(r->terms.by, profile_user_id(r->all->core->profile)) &&
-        !r->updates_original;
-    for (size_t at = 0; (i = map_next(r->items, &at, NULL, NULL)) != NULL;) {
-        const struct index_row *d = index_wanted(r->all->core->index, i->hash);
-        const bool is_coming =
-            i->state == FOLLOW_WANTED ||
-            (i->state == FOLLOW_COMING && d != NULL && !d->is_paused);
+        !r->terms.updates_original;
+    for (size_t at = 0;
+         (i = map_next(r->terms.requests, &at, NULL, NULL)) != NULL;) {
+        const struct index_row *d =
+            index_wanted(r->all->core->index, i->request.hash);
+        const bool is_coming = i->request.obstacle == OBSTACLE_IN_PROGRESS ||
+                               (i->request.obstacle == OBSTACLE_DOWNLOAD &&
+                                d != NULL && !d->is_paused);
 
         row->coming += is_coming;
-        row->untouched += !is_coming && i->state != FOLLOW_DONE;
+        row->untouched += !is_coming && i->request.obstacle != OBSTACLE_NONE;
     }
     if (row->reason == NULL) {
         row->reason = follow_reason_of_rule(r, true);
@@ -86,7 +88,7 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             !mounts_is_below(row->directory, r->terms.directory) &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name) &&
-            !follow_job_is_foreign(r, row)) {
+            !local_copies_is_job_copy(&r->terms, row)) {
             first = count++ == 0 ? row : first;
         }
     }
@@ -147,7 +149,7 @@ static void send_answer(struct follow_answer *a)
 static void send_if_ready(struct follow_answer *a)
 {
     if (a != NULL && a->rows.count > 0 &&
-        (a->is_due || (!awaits_lists(a->rule) && !a->rule->may_unpark))) {
+        (a->is_due || (!awaits_lists(a->rule) && !a->rule->terms.may_unpark))) {
         send_answer(a);
     }
 }

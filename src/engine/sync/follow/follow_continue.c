@@ -24,6 +24,7 @@
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"
+#include "engine/sync/placement/removed_items.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/buf.h"
@@ -51,7 +52,7 @@ struct handover {
 
 static void decline(const struct handover *h, const struct listing *l, bool is)
 {
-    follow_rule_decline(h->core, l->group, l->by, l->name, is);
+    removed_items_set(h->core, l->group, l->by, l->name, is);
 }
 
 /* Store the orphan's base as a paused, outdated record of the successor. An
@@ -246,7 +247,7 @@ static void hand_over(struct pending_follow *p, const struct index_row *row)
                   second->directory, second->file_name);
     }
     memcpy(h->copy, row->copy, sizeof h->copy);
-    follow_rule_note_group(h->core, h->orphan.group);
+    removed_items_note_group(h->core, h->orphan.group);
     decline(h, &h->orphan, true);
     decline(h, &h->successor, true);
     h->holds_successor = true;

@@ -10,9 +10,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
-#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/placement/listed_files.h"
-#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/local_copies/local_copies.h"
@@ -39,7 +37,7 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                              .words = f->name,
                              .directory = row->directory,
                              .only = SELECT_EVERYTHING,
-                             .filter = follow_rule_selection(r),
+                             .filter = rule_terms_selection(&r->terms),
                              .source = SOURCE_GET,
                              .target = TARGET_ANYWHERE,
                              .takes_hidden = r->terms.takes_hidden};
@@ -60,8 +58,9 @@ static bool gets_all(struct follow_rule *r, const struct command *command,
 {
     bool wants_all;
 
-    if (r->terms.is_once) {
-        return r->asks_for_files || follow_once_may_widen(r, row);
+    if (follow_rule_is_once(r)) {
+        return r->terms.asks_for_files ||
+               local_copies_may_widen(&r->terms, row);
     }
     wants_all = command_has(command, COMMAND_OPTION_EXACT)
                     ? command_has(command, COMMAND_OPTION_ALL)
@@ -123,14 +122,11 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
         if (f->is_directory && f->publisher != NULL &&
             !catalog_file_is_older(f)) {
             const struct listing l = catalog_listing(f);
-            struct index_row *row =
-                r->terms.is_confined
-                    ? follow_once_copy(r, &l)
-                    : follow_examine_main_copy(r->all->core->index, &l);
+            struct index_row *row = local_copies_rule_copy(&r->terms, &l);
 
             if (row != NULL &&
                 rule_terms_cover(&r->terms, l.group, l.by, l.name) &&
-                !follow_job_is_foreign(r, row)) {
+                !local_copies_is_job_copy(&r->terms, row)) {
                 check_copy(r, command, f, row);
             }
         }
@@ -147,8 +143,9 @@ static bool is_updated_by(const struct follow_rule *r,
         return false;
     }
     indexrow_listing(row, &l);
-    return r->terms.is_confined ? row == follow_once_copy(r, &l)
-                                : row->role == INDEX_MAIN;
+    return follow_rule_is_confined(r)
+               ? row == local_copies_rule_copy(&r->terms, &l)
+               : row->role == INDEX_MAIN;
 }
 
 char *follow_copies_find_strays(const struct follow_rule *r)

@@ -125,17 +125,6 @@ void follow_lost_search(struct follow_losses *losses, struct profiledb *db)
     }
 }
 
-static void forget(struct follow_item *i, struct index_row *row)
-{
-    struct core *c = i->rule->all->core;
-
-    i->is_lost = true;
-    i->lost = row->key;
-    i->lost_serial = row->serial;
-    follow_rule_decline(c, row->group_id, row->by, row->name, false);
-    local_copies_forget(c, row, 0);
-}
-
 void follow_lost_forget(struct follow_rule *r,
                         const struct follow_losses *losses)
 {
@@ -147,23 +136,8 @@ void follow_lost_forget(struct follow_rule *r,
         /* A copy that was found at a new place has lost the main role. */
         if (row != NULL && row->role == INDEX_MAIN &&
             !transfer_is_going(row->transfer)) {
-            forget(follow_rule_item(r, row->by, row->name, true), row);
+            local_copies_refill(
+                &follow_rule_item(r, row->by, row->name, true)->request, row);
         }
     }
-}
-
-bool follow_lost_is_going(struct follow_item *i, struct index_row *copy)
-{
-    if (!i->is_lost || copy == NULL ||
-        memcmp(copy->copy, i->lost.copy, INDEX_HASH) != 0) {
-        i->is_lost = false;
-    } else if (transfer_is_going(copy->transfer)) {
-        return true;
-    } else if (copy->serial < i->lost_serial) {
-        /* Forgetting an unfinished update brings back the version before. */
-        forget(i, copy);
-    } else {
-        i->is_lost = false;
-    }
-    return i->is_lost;
 }

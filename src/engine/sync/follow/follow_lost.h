@@ -25,8 +25,4 @@ void follow_lost_search(struct follow_losses *losses, struct profiledb *db);
 void follow_lost_forget(struct follow_rule *r,
                         const struct follow_losses *losses);
 
-/* Call whenever the item is examined, with its main copy or NULL. Returns true
- * while a lost copy is still being forgotten. */
-bool follow_lost_is_going(struct follow_item *i, struct index_row *copy);
-
 #endif /* P2P_ENGINE_FOLLOW_LOST_H */

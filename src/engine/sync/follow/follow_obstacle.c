@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "engine/local/index/index.h"
-#include "engine/sync/follow/follow_job.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/path_check/replaced.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -25,7 +23,7 @@ const struct index_row *follow_obstacle_copy(const struct follow_item *i)
     do {
         row = index_named(i->rule->all->core->index, i->name, row);
     } while (row != NULL &&
-             (row->pending != NULL || strcmp(row->by, i->by) != 0 ||
+             (row->pending != NULL || strcmp(row->by, i->request.by) != 0 ||
               strcmp(row->group, i->rule->terms.group) != 0));
     return row;
 }
@@ -33,8 +31,9 @@ const struct index_row *follow_obstacle_copy(const struct follow_item *i)
 const struct index_row *follow_obstacle_source(struct core *c,
                                                const struct index_row *row)
 {
-    return copy_state(c, row) == TRANSFER_QUEUED ? follow_order_active(c, row)
-                                                 : row;
+    return copy_state(c, row) == TRANSFER_QUEUED
+               ? local_copies_active_row(c, row)
+               : row;
 }
 
 enum rule_entry follow_obstacle_entry(enum obstacle obstacle)
@@ -113,7 +112,7 @@ static enum obstacle obstacle_of_download(const struct follow_item *i,
         return OBSTACLE_TURN;
     }
     if (!row->is_paused && i->wait->clock.waited_ms < STILL_MS &&
-        follow_order_is_moving(i)) {
+        local_copies_is_moving(&i->request)) {
         return OBSTACLE_IN_PROGRESS;
     }
     return judge_download(c, row);
@@ -124,7 +123,8 @@ static enum obstacle obstacle_of_wanted(const struct follow_item *i,
                                         const struct index_row *row)
 {
     if (row != NULL && row->transfer != NULL &&
-        row->state == INDEX_INCOMPLETE && follow_job_is_foreign(i->rule, row)) {
+        row->state == INDEX_INCOMPLETE &&
+        local_copies_is_job_copy(&i->rule->terms, row)) {
         return obstacle_of_download(i, row);
     }
     return OBSTACLE_IN_PROGRESS;
@@ -133,7 +133,7 @@ static enum obstacle obstacle_of_wanted(const struct follow_item *i,
 /* A download is also canceled when its version is replaced. */
 bool follow_obstacle_is_failing(const struct follow_item *i)
 {
-    return i->is_stuck && i->failure != P2P_ECANCELED;
+    return i->request.retry.is_stuck && i->request.retry.code != P2P_ECANCELED;
 }
 
 static enum obstacle obstacle_of_failure(int code)
@@ -158,7 +158,7 @@ static enum obstacle obstacle_of_missing_copy(const struct follow_item *i)
     if (copy->is_directory || transfer_is_forbidden(copy->transfer)) {
         return OBSTACLE_MOVED;
     }
-    switch (i->wait->absence) {
+    switch (i->request.absence) {
     case ABSENCE_OF_COPY:
         return OBSTACLE_FILED;
     case ABSENCE_OF_DIRECTORY:
@@ -187,43 +187,39 @@ static enum obstacle obstacle_of_damage(const struct follow_item *i)
 /* A rule with --copies skips a new item that it cannot get. */
 static enum obstacle obstacle_of_refusal(const struct follow_item *i)
 {
-    if (i->rule->goal > 0) {
+    if (i->rule->terms.goal > 0) {
         return follow_obstacle_copy(i) != NULL ? OBSTACLE_NOT_MOVING
                                                : OBSTACLE_NONE;
     }
-    return i->state == FOLLOW_BLOCKED ? OBSTACLE_NO_HOLDER : OBSTACLE_OVER_MAX;
+    return i->request.obstacle;
 }
 
 enum obstacle follow_obstacle_find(const struct follow_item *i,
                                    const struct index_row *row)
 {
-    switch (i->state) {
-    case FOLLOW_DONE:
-        return OBSTACLE_NONE;
-    case FOLLOW_WANTED:
-        return follow_obstacle_is_failing(i) ? obstacle_of_failure(i->failure)
-                                             : obstacle_of_wanted(i, row);
-    case FOLLOW_COMING:
-        return follow_obstacle_is_failing(i) ? obstacle_of_failure(i->failure)
-                                             : obstacle_of_download(i, row);
-    case FOLLOW_FAILED:
-        return follow_obstacle_is_failing(i) ? obstacle_of_failure(i->failure)
-                                             : OBSTACLE_NOT_MOVING;
-    case FOLLOW_AWAY:
-        return OBSTACLE_AWAY;
-    case FOLLOW_NO_ROOM:
-    case FOLLOW_BLOCKED:
+    switch (i->request.obstacle) {
+    case OBSTACLE_IN_PROGRESS:
+        return follow_obstacle_is_failing(i)
+                   ? obstacle_of_failure(i->request.retry.code)
+                   : obstacle_of_wanted(i, row);
+    case OBSTACLE_DOWNLOAD:
+        return follow_obstacle_is_failing(i)
+                   ? obstacle_of_failure(i->request.retry.code)
+                   : obstacle_of_download(i, row);
+    case OBSTACLE_FAILED:
+        return follow_obstacle_is_failing(i)
+                   ? obstacle_of_failure(i->request.retry.code)
+                   : OBSTACLE_NOT_MOVING;
+    case OBSTACLE_OVER_MAX:
+    case OBSTACLE_NO_HOLDER:
         return obstacle_of_refusal(i);
-    case FOLLOW_REMOVED:
+    case OBSTACLE_REMOVED:
         return obstacle_of_missing_copy(i);
-    case FOLLOW_DAMAGED:
+    case OBSTACLE_DAMAGED:
         return obstacle_of_damage(i);
-    case FOLLOW_ORIGINAL:
-        return OBSTACLE_ORIGINAL;
-    case FOLLOW_HIDDEN:
-        return OBSTACLE_HIDDEN;
+    default:
+        return i->request.obstacle;
     }
-    return OBSTACLE_NOT_MOVING;
 }
 
 bool follow_obstacle_is_intended(const struct follow_item *i,
@@ -238,7 +234,8 @@ bool follow_obstacle_is_intended(const struct follow_item *i,
         return true;
     }
     /* --copies answers only for the downloads that it has begun. */
-    return i->rule->goal > 0 && i->state != FOLLOW_COMING && !is_stalled &&
+    return i->rule->terms.goal > 0 &&
+           i->request.obstacle != OBSTACLE_DOWNLOAD && !is_stalled &&
            obstacle != OBSTACLE_MOVED && obstacle != OBSTACLE_PAUSED &&
            obstacle != OBSTACLE_TURN && obstacle != OBSTACLE_NONE;
 }

@@ -10,9 +10,8 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_examine.h"
-#include "engine/sync/follow/follow_once.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
+#include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
@@ -36,7 +35,7 @@ static char *why_stalled(const struct follow_item *i,
 {
     struct core *c = i->rule->all->core;
     const bool is_fresh =
-        loop_now_ms(c->loop) - i->since_ms < FILELIST_FRESH_MS;
+        loop_now_ms(c->loop) - i->request.since_ms < FILELIST_FRESH_MS;
     struct copy_description d = copy_describe(c, row);
 
     if (d.reason == NULL && d.have < d.size) {
@@ -59,7 +58,7 @@ static const struct catalog_file *find_listed(const struct follow_item *i)
     const struct catalog *k = catalog_of(i);
     char hash[CARD_HASH_SIZE];
 
-    hex_encode(i->hash, INDEX_HASH, hash);
+    hex_encode(i->request.hash, INDEX_HASH, hash);
     return k != NULL ? catalog_get(k, hash) : NULL;
 }
 
@@ -68,7 +67,7 @@ char *follow_reason_operand(const struct follow_item *i)
     const struct catalog_file *f = find_listed(i);
     char hash[CARD_HASH_SIZE], *label, *operand;
 
-    hex_encode(i->hash, INDEX_HASH, hash);
+    hex_encode(i->request.hash, INDEX_HASH, hash);
     label = f != NULL ? catalog_label(catalog_of(i), f) : mem_strdup(i->name);
     operand = status_operand(label, hash);
     free(label);
@@ -88,11 +87,9 @@ static char *former_place(const struct follow_item *i)
         return NULL;
     }
     l = catalog_listing(f);
-    row = r->terms.is_confined
-              ? follow_once_copy(r, &l)
-              : follow_examine_main_copy(r->all->core->index, &l);
+    row = local_copies_rule_copy(&r->terms, &l);
     if (row == NULL) {
-        return follow_rule_declined_at(r->all->core, &l, &(int64_t){0});
+        return removed_items_find_path(r->all->core, &l, &(int64_t){0});
     }
     return mem_printf("%s/%s", row->directory,
                       row->has_own_name ? "" : row->file_name);
@@ -124,12 +121,12 @@ static char *why_no_room(const struct follow_item *i)
     const struct follow_rule *r = i->rule;
     char size[UNITS_TEXT], max[UNITS_TEXT], trash[UNITS_TEXT];
     char *command, *text;
-    char *why =
-        mem_printf(_("its %s would pass --max %s"), units_size(i->cost, size),
-                   units_size(r->terms.budget.max, max));
+    char *why = mem_printf(_("its %s would pass --max %s"),
+                           units_size(i->request.cost, size),
+                           units_size(r->terms.budget.max, max));
 
     if (r->terms.budget.trash == 0 ||
-        r->terms.budget.used + i->cost >
+        r->terms.budget.used + i->request.cost >
             r->terms.budget.max + r->terms.budget.trash) {
         return why;
     }
@@ -147,29 +144,30 @@ static char *why_no_room(const struct follow_item *i)
 
 char *follow_reason_of_item(const struct follow_item *i)
 {
-    const struct index_row *row = follow_order_row(i);
+    const struct index_row *row = local_copies_rule_row(&i->request);
     char *why = NULL;
 
-    switch (i->state) {
-    case FOLLOW_REMOVED:
+    switch (i->request.obstacle) {
+    case OBSTACLE_REMOVED:
         return why_removed(i);
-    case FOLLOW_AWAY:
+    case OBSTACLE_AWAY:
         return obstacle_sentence(OBSTACLE_AWAY);
-    case FOLLOW_NO_ROOM:
+    case OBSTACLE_OVER_MAX:
         return why_no_room(i);
-    case FOLLOW_ORIGINAL:
+    case OBSTACLE_ORIGINAL:
         return obstacle_sentence(OBSTACLE_ORIGINAL);
-    case FOLLOW_DAMAGED:
-    case FOLLOW_BLOCKED:
-    case FOLLOW_HIDDEN:
-    case FOLLOW_FAILED:
-        return mem_strdup(i->why);
+    case OBSTACLE_DAMAGED:
+    case OBSTACLE_NO_HOLDER:
+    case OBSTACLE_HIDDEN:
+    case OBSTACLE_FAILED:
+        return mem_strdup(i->request.why);
     default:
         break;
     }
-    if (i->state == FOLLOW_COMING && row == NULL) {
+    if (i->request.obstacle == OBSTACLE_DOWNLOAD && row == NULL) {
         why = obstacle_sentence(OBSTACLE_PAUSED);
-    } else if (i->state == FOLLOW_COMING && !follow_order_is_moving(i)) {
+    } else if (i->request.obstacle == OBSTACLE_DOWNLOAD &&
+               !local_copies_is_moving(&i->request)) {
         why = why_stalled(i, row);
     }
     return why;
@@ -183,12 +181,12 @@ char *follow_reason_of_hidden(const struct follow_rule *r)
     unsigned count = 0;
     char *names = NULL, *some, *text;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (i->state == FOLLOW_HIDDEN && count++ < NAMED_MAX) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (i->request.obstacle == OBSTACLE_HIDDEN && count++ < NAMED_MAX) {
             char *name = spelling_shown(i->name);
 
             commalist_add(&names, name);
-            why = count == 1 ? i->why
+            why = count == 1 ? i->request.why
                              : _("they have hidden names; allow them when you "
                                  "follow (--hidden)");
             free(name);
@@ -207,8 +205,9 @@ char *follow_reason_of_hidden(const struct follow_rule *r)
 
 static char *reason_if_told(const struct follow_item *i, bool with_removed)
 {
-    return with_removed || i->state != FOLLOW_REMOVED ? follow_reason_of_item(i)
-                                                      : NULL;
+    return with_removed || i->request.obstacle != OBSTACLE_REMOVED
+               ? follow_reason_of_item(i)
+               : NULL;
 }
 
 /* The one reason that holds up several items, or NULL; free() it. */
@@ -219,7 +218,8 @@ static char *find_common_reason(const struct follow_rule *r, bool with_removed)
     char *first = NULL;
     bool is_common = true;
 
-    while (is_common && (i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while (is_common &&
+           (i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         char *why = reason_if_told(i, with_removed);
 
         if (why != NULL && count++ == 0) {
@@ -246,7 +246,7 @@ char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)
     if (text != NULL) {
         return text; /* it is about the served directory, not its files */
     }
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         why = reason_if_told(i, with_removed);
         if (why != NULL && count++ < NAMED_MAX) {
             char *name = spelling_shown(i->name);
@@ -272,8 +272,8 @@ static bool skips_all(const struct follow_rule *r)
     const struct follow_item *i;
     size_t cursor = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (!i->is_skipped) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (!i->request.is_skipped) {
             return false;
         }
     }
@@ -284,11 +284,12 @@ char *follow_reason_of_void_get(const struct follow_rule *r)
 {
     char *directory, *word, *text;
 
-    if (r->terms.subtree == NULL || r->typed_only == NULL || !skips_all(r)) {
+    if (r->terms.subtree == NULL || r->terms.typed_only == NULL ||
+        !skips_all(r)) {
         return NULL;
     }
     directory = served_subtree_name(r->terms.subtree);
-    word = mem_strndup(r->typed_only, strcspn(r->typed_only, "\n"));
+    word = mem_strndup(r->terms.typed_only, strcspn(r->terms.typed_only, "\n"));
     text = mem_printf(_("%s has no file that matches '%s'; "
                         "'contents' shows what is in it"),
                       directory, word);

@@ -123,7 +123,8 @@ static void on_looked(void *arg, enum path_verdict state, const char *why)
 
 static bool is_refilled(const struct refill *f, const struct follow_rule *r)
 {
-    return !r->terms.is_once && strcmp(r->terms.directory, f->directory) == 0;
+    return !follow_rule_is_once(r) &&
+           strcmp(r->terms.directory, f->directory) == 0;
 }
 
 static bool is_of_rule(const struct refill *f, const struct index_row *row)
@@ -138,7 +139,7 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
         return strcmp(f->group, row->group) == 0 &&
                (text_equal(f->name, row->name) ||
                 (f->directory != NULL &&
-                 follow_moved_is_elsewhere(row, f->directory)));
+                 local_copies_lies_elsewhere(row, f->directory)));
     }
     TAILQ_FOREACH(r, &f->all->rules, link)
     {
@@ -164,12 +165,8 @@ static void retry_failed(const struct refill *f)
         size_t cursor = 0;
 
         while (is_refilled(f, r) &&
-               (i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-            if (i->state == FOLLOW_FAILED) {
-                i->failures = 0;
-                i->due_ms = loop_now_ms(f->core->loop);
-                follow_rule_touch(i);
-            }
+               (i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+            local_copies_retry_now(&i->request);
         }
     }
 }

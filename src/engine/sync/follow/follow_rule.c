@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* Keys in the table "follows":
+/* Key in the table "follows":
  *
  *   "rule GROUP_KEY [BY NAME]"   a rule, encoded with pack.h
- *   "group GROUP_ID"             no value; the group was followed at some time
- *   "removed GROUP_ID BY NAME"   the user has removed the item; empty, or the
- *                                path of a single file, and the time
  */
 #include "config.h"
 
@@ -71,7 +68,8 @@ bool follow_rule_names_item(const struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        const bool is_stored = !r->terms.is_once && follow_rule_is_mine(r);
+        const bool is_stored =
+            !follow_rule_is_once(r) && follow_rule_is_mine(r);
 
         if (is_stored && r->terms.name != NULL &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
@@ -86,72 +84,32 @@ bool follow_rule_names_item(const struct follows *all,
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add)
 {
-    char *key = mem_printf("%s%s", by, name);
-    struct follow_item *i = map_get_text(r->items, key);
+    struct follow_item *i =
+        (struct follow_item *)local_copies_find_request(&r->terms, by, name);
 
     if (i == NULL && may_add) {
         i = mem_calloc(1, sizeof *i + strlen(name) + 1);
         i->rule = r;
-        snprintf(i->by, sizeof i->by, "%s", by);
         memcpy(i->name, name, strlen(name) + 1);
-        map_put_text(r->items, key, i);
+        local_copies_open_request(&r->terms, &i->request, by, i->name);
         i->wait = follow_waits_acquire(
             &r->all->waits, rule_terms_group_id(&r->terms), by, name);
+        i->request.absence = i->wait->absence;
     }
-    free(key);
     return i;
 }
 
 void follow_rule_touch(struct follow_item *i)
 {
-    if (i != NULL && !i->is_dirty) {
-        i->is_dirty = true;
-        TAILQ_INSERT_TAIL(&i->rule->dirty, i, link);
-        timer_start(i->rule->all->soon, 0);
-    }
-}
-
-bool follow_rule_has_order(const struct follow_item *i)
-{
-    return i->request != NULL;
-}
-
-struct follow_item *follow_rule_requesting(struct follow_rule *r,
-                                           const char *by, const char *name)
-{
-    struct follow_item *i = NULL;
-
-    if (map_count(r->items) > 0 &&
-        (r->terms.name == NULL || strcmp(r->terms.name, name) == 0)) {
-        i = follow_rule_item(r, by, name, false);
-    }
-    return i != NULL && follow_rule_has_order(i) ? i : NULL;
-}
-
-void follow_rule_cancel_order(struct follow_item *i)
-{
-    if (follow_rule_has_order(i)) {
-        local_copies_cancel(i->request);
-        i->request = NULL;
+    if (i != NULL) {
+        local_copies_notify(&i->request);
     }
 }
 
 void follow_rule_drop_item(struct follow_item *i)
 {
-    struct follow_rule *r = i->rule;
-    char *key = mem_printf("%s%s", i->by, i->name);
-
-    follow_rule_cancel_order(i);
-    if (i->is_dirty) {
-        TAILQ_REMOVE(&r->dirty, i, link);
-    }
-    follow_waits_release(&r->all->waits, i->wait);
-    map_remove_text(r->items, key);
-    free(key);
-    selection_clear(&i->promise);
-    free(i->why);
-    free(i->moved_directory);
-    free(i->moved_name);
+    local_copies_close_request(&i->request);
+    follow_waits_release(&i->rule->all->waits, i->wait);
     free(i);
 }
 
@@ -168,8 +126,8 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
     r->terms.group = mem_strdup(group);
     r->terms.by = mem_strdup(by);
     r->terms.name = mem_strdup(name);
-    r->items = map_new();
-    TAILQ_INIT(&r->dirty);
+    r->terms.traits = request_source_traits(SOURCE_RULE);
+    r->terms.wake = all->soon;
     TAILQ_INSERT_TAIL(&all->rules, r, link);
     local_copies_add_rule(all->core, &r->terms);
     timer_start(all->soon, 0);
@@ -181,7 +139,7 @@ void follow_rule_drop_items(struct follow_rule *r)
     struct follow_item *i;
     size_t cursor = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         follow_rule_drop_item(i);
     }
     r->is_walked = false;
@@ -191,17 +149,16 @@ void follow_rule_free(struct follow_rule *r)
 {
     TAILQ_REMOVE(&r->all->rules, r, link);
     follow_rule_drop_items(r);
-    map_free(r->items, NULL);
     local_copies_remove_rule(r->all->core, &r->terms);
-    path_survey_free(r->start);
+    path_survey_free(r->terms.survey);
     served_subtree_free(r->terms.subtree);
     free(r->terms.key);
     free(r->terms.group);
     free(r->terms.by);
     free(r->terms.name);
     free(r->terms.directory);
-    free(r->typed_only);
-    free(r->typed_exclude);
+    free(r->terms.typed_only);
+    free(r->terms.typed_exclude);
     word_check_end(&r->terms.check, r->all->core, (struct word_report){0});
     selection_clear(&r->terms.words);
     free(r);
@@ -222,16 +179,6 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
     selection_clear(&changes);
 }
 
-struct file_selection *follow_rule_selection(const struct follow_rule *r)
-{
-    struct file_selection *changes = NULL;
-
-    selection_add(&changes, SELECT_EXCLUDE, "");
-    selection_add(&changes, SELECT_ONLY, "");
-    selection_append(&changes, r->terms.words);
-    return changes;
-}
-
 /* ---- In the profile ----------------------------------------------------- */
 
 /* Store `value`, or delete the row if it is NULL. Frees `key`. */
@@ -245,15 +192,6 @@ static void set(struct core *c, char *key, const void *value, size_t size)
                          strlen(key));
     }
     free(key);
-}
-
-static bool has(struct core *c, char *key)
-{
-    int rv = profiledb_get(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
-                           strlen(key), NULL, NULL);
-
-    free(key);
-    return rv == 0;
 }
 
 static char *rule_key(const struct follow_rule *r)
@@ -274,9 +212,9 @@ void follow_rule_store(const struct follow_rule *r)
         pack_text(&value, texts[i]);
     }
     pack_number(&value, r->terms.budget.max);
-    pack_number(&value, r->goal);
+    pack_number(&value, r->terms.goal);
     pack_number(&value, r->terms.takes_hidden);
-    pack_number(&value, r->updates_original);
+    pack_number(&value, r->terms.updates_original);
     pack_number(&value, r->terms.keeps_deleted);
     selection_pack(&value, r->terms.words);
     pack_number(&value, r->has_new_selection);
@@ -290,7 +228,8 @@ void follow_rule_delete(const struct follow_rule *r)
 {
     struct follow_item *i;
 
-    for (size_t n = 0; (i = map_next(r->items, &n, NULL, NULL)) != NULL;) {
+    for (size_t n = 0;
+         (i = map_next(r->terms.requests, &n, NULL, NULL)) != NULL;) {
         follow_waits_end(&r->all->waits, i->wait);
     }
     set(r->all->core, rule_key(r), NULL, 0);
@@ -335,9 +274,9 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r = follow_rule_new(all, key, group, by, name);
     r->terms.directory = mem_strdup(directory);
     r->terms.budget.max = max;
-    r->goal = (uint32_t)goal;
+    r->terms.goal = (uint32_t)goal;
     r->terms.takes_hidden = takes_hidden;
-    r->updates_original = updates_original;
+    r->terms.updates_original = updates_original;
     r->terms.keeps_deleted = keeps_deleted;
     r->terms.words = selection_parse(words);
     r->has_new_selection = has_new_selection;
@@ -349,87 +288,4 @@ void follow_rule_load_all(struct follows *all)
 
     (void)profiledb_each(db, PROFILEDB_FOLLOWS, "rule ", strlen("rule "),
                          on_stored, all);
-}
-
-void follow_rule_note_group(struct core *c, const char *group_id)
-{
-    set(c, mem_printf("group %s", group_id), "", 0);
-}
-
-static char *removal_key(const char *group_id, const char *by, const char *name)
-{
-    return mem_printf("removed %s %s %s", group_id, by, name);
-}
-
-void follow_rule_decline_copy(struct core *c, const struct index_row *row)
-{
-    struct buf value;
-
-    if (row->is_directory || row->state == INDEX_INCOMPLETE) {
-        follow_rule_decline(c, row->group_id, row->by, row->name, true);
-    } else if (has(c, mem_printf("group %s", row->group_id))) {
-        char *path = mem_join(row->directory, row->file_name);
-
-        buf_init(&value, PACK_MAX);
-        pack_text(&value, path);
-        free(path);
-        pack_number(&value, (uint64_t)clock_wall_ms());
-        set(c, removal_key(row->group_id, row->by, row->name), buf_head(&value),
-            buf_length(&value));
-        buf_close(&value);
-    }
-}
-
-char *follow_rule_declined_at(struct core *c, const struct listing *l,
-                              int64_t *wall_ms)
-{
-    char *key = removal_key(l->group, l->by, l->name), *path = NULL;
-    uint8_t *value = NULL;
-    size_t size = 0;
-
-    if (profiledb_get(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
-                      strlen(key), &value, &size) == 0) {
-        struct unpack u = {.at = value, .left = size};
-
-        path = mem_strdup(unpack_text(&u));
-        *wall_ms = (int64_t)unpack_number(&u);
-    }
-    free(value);
-    free(key);
-    return path;
-}
-
-static void find_declined_file(void *survey, const struct profiledb_row *row)
-{
-    struct unpack u = {.at = row->value, .left = row->size};
-    const char *path = row->is_damaged ? NULL : unpack_text(&u);
-
-    if (path != NULL) {
-        path_survey_find_file(survey, path);
-    }
-}
-
-void follow_rule_find_declined(struct profiledb *db, struct path_survey *survey)
-{
-    (void)profiledb_each(db, PROFILEDB_FOLLOWS, "removed ", strlen("removed "),
-                         find_declined_file, survey);
-}
-
-void follow_rule_decline(struct core *c, const char *group_id, const char *by,
-                         const char *name, bool is_declined)
-{
-    if (has(c, mem_printf("group %s", group_id))) {
-        set(c, removal_key(group_id, by, name), is_declined ? "" : NULL, 0);
-    }
-}
-
-bool follow_rule_declines(struct core *c, const char *group_id, const char *by,
-                          const char *name)
-{
-    return has(c, removal_key(group_id, by, name));
-}
-
-bool follow_rule_is_declined(struct core *c, const struct listing *l)
-{
-    return follow_rule_declines(c, l->group, l->by, l->name);
 }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/mounts.h"
@@ -12,10 +13,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_examine.h"
-#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/placement/listed_files.h"
-#include "engine/sync/follow/follow_once.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/lookup/original.h"
@@ -24,15 +22,14 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 enum {
-    BATCH = 2000,     /* items examined per turn of the loop */
-    LOOKS_MAX = 64,   /* concurrent disk checks for --once */
-    RESUME_MS = 8000, /* first delay for resuming a failed transfer; doubles */
-    RESUME_DOUBLINGS = 8,
+    BATCH = 2000,   /* items examined per turn of the loop */
+    LOOKS_MAX = 64, /* concurrent disk checks for --once */
     /* Other members see a download only once it runs, so a rule with --copies
      * starts only about this much at a time. */
     VOLUNTEER_FILES = 32,
@@ -93,15 +90,16 @@ static void walk(struct follow_rule *r, const struct catalog *k)
 
     r->is_walked = true;
     (void)local_copies_count_used(r->all->core, &r->terms);
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         follow_rule_touch(i);
     }
     for (cursor = 0; (f = catalog_next(k, &cursor)) != NULL;) {
         touch_file(r, f);
     }
-    for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
-        i->needs_look = r->terms.is_once;
-        i->needs_selection |= r->has_new_selection;
+    for (cursor = 0;
+         (i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL;) {
+        i->request.needs_look = r->terms.traits->checks_path;
+        i->request.needs_selection |= r->has_new_selection;
     }
 }
 
@@ -111,10 +109,11 @@ static void note_selected(struct follow_rule *r)
     size_t cursor = 0;
 
     do {
-        i = map_next(r->items, &cursor, NULL, NULL);
-    } while (i != NULL && (!i->needs_selection || i->is_skipped));
+        i = map_next(r->terms.requests, &cursor, NULL, NULL);
+    } while (i != NULL &&
+             (!i->request.needs_selection || i->request.is_skipped));
     r->has_new_selection = i != NULL;
-    if (i == NULL && !r->terms.is_once) {
+    if (i == NULL && !follow_rule_is_once(r)) {
         follow_rule_store(r);
     }
 }
@@ -126,36 +125,37 @@ void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
 
     walk(r, k);
     r->is_walked = false;
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        i->may_adopt = true;
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        i->request.may_adopt = true;
     }
 }
 
 void follow_run_changes(struct follow_rule *r)
 {
     struct catalog *k = filelist_catalog(r->all->core->files, r->terms.group);
-    struct follow_item *i;
+    struct rule_request *q;
 
     read_changes(r, k);
     if (!r->is_walked) {
         walk(r, k);
     }
-    for (int n = 0; n < BATCH && (i = TAILQ_FIRST(&r->dirty)) != NULL; n++) {
-        if (i->needs_look &&
-            follow_examine_count_looks(r->all->core) >= LOOKS_MAX) {
+    for (int n = 0; n < BATCH && (q = TAILQ_FIRST(&r->terms.dirty)) != NULL;
+         n++) {
+        if (q->needs_look &&
+            local_copies_count_looks(r->all->core) >= LOOKS_MAX) {
             return;
         }
-        TAILQ_REMOVE(&r->dirty, i, link);
-        i->is_dirty = false;
-        follow_examine(i, false);
+        local_copies_clean(q);
+        follow_examine((struct follow_item *)q, false);
     }
-    if (!TAILQ_EMPTY(&r->dirty)) {
+    if (!TAILQ_EMPTY(&r->terms.dirty)) {
         timer_start(r->all->soon, 1);
     } else if (r->has_new_selection) {
         note_selected(r);
     }
-    rule_terms_expire(&r->terms, map_count(r->items) > 0 ? follow_rule_now_ms(r)
-                                                         : INT64_MAX);
+    rule_terms_expire(&r->terms, map_count(r->terms.requests) > 0
+                                     ? follow_rule_now_ms(r)
+                                     : INT64_MAX);
 }
 
 /* Apply the rule's --keep to a copy that has no such setting yet, even if `get`
@@ -170,9 +170,15 @@ static void pass_keeping(const struct follow_rule *r,
     if (!row->is_original && row->pending == NULL &&
         !follow_examine_yields(r, &l) &&
         kept_choice(db, row->copy) == KEEP_UNSET &&
-        !follow_job_is_foreign(r, row)) {
+        !local_copies_is_job_copy(&r->terms, row)) {
         kept_set_choice(db, row->copy, KEEP_ON);
     }
+}
+
+static bool is_checking(const struct index_row *row)
+{
+    return row->transfer != NULL &&
+           transfer_state(row->transfer) == TRANSFER_CHECKING;
 }
 
 void follow_run_on_row(void *follows, const struct index_row *row,
@@ -183,16 +189,15 @@ void follow_run_on_row(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
-        if (!r->terms.is_confined &&
+        if (!follow_rule_is_confined(r) &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             struct follow_item *i = follow_rule_item(
                 r, row->by, row->name,
-                is_gone || row->needs_details ||
-                    follow_examine_is_checking(row) ||
+                is_gone || row->needs_details || is_checking(row) ||
                     (row->is_paused && row->state == INDEX_INCOMPLETE));
 
-            if (r->updates_original && !r->terms.is_once && !is_gone &&
-                original_is_mine(r->all->core, row) &&
+            if (r->terms.updates_original && !follow_rule_is_once(r) &&
+                !is_gone && original_is_mine(r->all->core, row) &&
                 strcmp(r->terms.directory, row->directory) != 0) {
                 mem_set_string(&r->terms.directory, row->directory);
                 follow_rule_store(r);
@@ -201,11 +206,12 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                 pass_keeping(r, row);
             }
             r->terms.budget.is_counted &= !is_gone || row->pending != NULL;
-            if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
+            if (i != NULL && i->request.obstacle == OBSTACLE_REMOVED &&
+                !is_gone) {
                 r->terms.budget.used += row->chosen_size;
             }
-            if (i != NULL && r->terms.is_once && !is_gone) {
-                follow_once_note_selection(i, row);
+            if (i != NULL && follow_rule_is_once(r) && !is_gone) {
+                local_copies_note_selection(&i->request, row);
             }
             follow_rule_touch(i);
         }
@@ -221,13 +227,13 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
     {
         struct follow_item *i;
 
-        if (!r->terms.is_confined ||
+        if (!follow_rule_is_confined(r) ||
             !rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             continue;
         }
         i = follow_rule_item(r, row->by, row->name, true);
         if (!is_removed) {
-            follow_once_note_selection(i, row);
+            local_copies_note_selection(&i->request, row);
             follow_accepted_note_pause(r, row);
         }
         if (r->terms.keeps_deleted && !is_removed && !row->is_away &&
@@ -250,79 +256,104 @@ static int compare_urgency(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Rules run unattended, so a failed transfer is resumed automatically: with
- * exponential backoff, or a single time for --once. */
-static void resume_failed(struct follow_item *i)
-{
-    struct follow_rule *r = i->rule;
-    struct core *c = r->all->core;
-    struct index_row *row = follow_order_row(i);
-    const bool is_due = i->resume_ms != 0 || r->terms.is_once;
-    unsigned doublings =
-        i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
+/* What one pass over a rule's items has found. */
+struct due_items {
+    struct follow_item **volunteers; /* those whose delay has ended */
+    size_t volunteer_count;
+    size_t moving_files;
+    uint64_t moving_bytes;
+    uint64_t least_cost; /* of those that exceed --max */
+    int64_t next_ms;     /* when the next pass is needed */
+};
 
-    if (i->resume_ms > follow_rule_now_ms(r) || row == NULL ||
-        row->pending != NULL || row->is_away ||
-        row->state != INDEX_INCOMPLETE || row->is_paused ||
-        copy_state(c, row) != TRANSFER_FAILED ||
-        (is_due && transfer_must_wait(c, row))) {
+static void visit_download(struct follow_item *i, struct due_items *due)
+{
+    struct rule_request *q = &i->request;
+    const int64_t now_ms = follow_rule_now_ms(i->rule);
+    int64_t next_ms = now_ms;
+
+    if (local_copies_is_moving(q)) {
+        due->moving_files++;
+        due->moving_bytes += q->download != NULL
+                                 ? local_copies_demand(q->download)->cost
+                                 : q->cost;
+    } else {
+        next_ms = local_copies_resume_failed(q);
+    }
+    if (next_ms <= now_ms) {
+        i->rule->progress_ms = now_ms;
+    }
+    due->next_ms = MIN(due->next_ms, next_ms);
+}
+
+static void visit_wait(struct follow_item *i, struct due_items *due)
+{
+    const struct rule_request *q = &i->request;
+
+    if (q->due_ms == 0) {
         return;
     }
-    i->resume_ms = r->terms.is_once
-                       ? INT64_MAX
-                       : follow_rule_now_ms(r) + (RESUME_MS << doublings);
-    if (is_due && transfer_of(c, row) != NULL) {
-        i->failures++;
-        r->progress_ms = follow_rule_now_ms(r);
-        transfer_resume(row->transfer, 0);
+    due->next_ms = MIN(due->next_ms, q->due_ms);
+    if (q->due_ms > follow_rule_now_ms(i->rule)) {
+        return;
+    }
+    if (q->obstacle == OBSTACLE_IN_PROGRESS && q->awaits_turn) {
+        due->volunteers[due->volunteer_count++] = i;
+        return;
+    }
+    if (q->obstacle == OBSTACLE_OVER_MAX) {
+        due->least_cost = MIN(due->least_cost, q->cost);
+    }
+    follow_rule_touch(i);
+}
+
+static void start_volunteers(struct due_items *due)
+{
+    const size_t count = due->volunteer_count;
+    const size_t most = VOLUNTEER_FILES + count / VOLUNTEER_FILES;
+
+    qsort(due->volunteers, count, sizeof(struct follow_item *),
+          compare_urgency);
+    for (size_t n = 0; n < count && due->moving_files + n < most &&
+                       due->moving_bytes < VOLUNTEER_BYTES;
+         n++) {
+        due->moving_bytes += due->volunteers[n]->request.cost;
+        follow_examine(due->volunteers[n], true);
     }
 }
 
-void follow_run_due(struct follow_rule *r)
+int64_t follow_run_due(struct follow_rule *r)
 {
-    struct follow_item *i, **due = mem_calloc(map_count(r->items) + 1,
-                                              sizeof(struct follow_item *));
-    size_t cursor = 0, count = 0, files = 0;
-    uint64_t bytes = 0, least = UINT64_MAX;
+    struct due_items due = {.volunteers =
+                                mem_calloc(map_count(r->terms.requests) + 1,
+                                           sizeof(struct follow_item *)),
+                            .least_cost = UINT64_MAX,
+                            .next_ms = INT64_MAX};
+    struct follow_item *i;
+    size_t cursor = 0;
 
     r->has_wanted = false;
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const bool is_due =
-            i->due_ms != 0 && i->due_ms <= follow_rule_now_ms(r);
-
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         if (r->has_dropped && !follow_examine_is_listed(i)) {
             follow_rule_touch(i);
-        } else if (i->state == FOLLOW_COMING && follow_order_is_moving(i)) {
-            files++;
-            bytes += i->request != NULL ? local_copies_demand(i->request)->cost
-                                        : i->cost;
-        } else if (i->state == FOLLOW_COMING) {
-            resume_failed(i);
-        } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
-            due[count++] = i;
-        } else if (is_due) {
-            least =
-                i->state == FOLLOW_NO_ROOM && i->cost < least ? i->cost : least;
-            follow_rule_touch(i);
+        } else if (i->request.obstacle == OBSTACLE_DOWNLOAD) {
+            visit_download(i, &due);
+        } else {
+            visit_wait(i, &due);
         }
-        r->has_wanted |= i->state == FOLLOW_WANTED;
+        r->has_wanted |= i->request.obstacle == OBSTACLE_IN_PROGRESS;
     }
-    if (files > 0 || r->has_wanted) {
+    r->has_dropped = false;
+    if (r->has_wanted) {
         r->progress_ms = follow_rule_now_ms(r);
     }
-    count = r->is_fresh ? count : 0;
-    r->is_fresh = false;
-    r->has_dropped = false;
-    if (least != UINT64_MAX) {
-        local_copies_make_room(r->all->core, &r->terms, least);
+    if (due.least_cost != UINT64_MAX) {
+        local_copies_make_room(r->all->core, &r->terms, due.least_cost);
     }
-    qsort(due, count, sizeof(struct follow_item *), compare_urgency);
-    for (size_t n = 0;
-         n < count && files++ < VOLUNTEER_FILES + count / VOLUNTEER_FILES &&
-         bytes < VOLUNTEER_BYTES;
-         n++) {
-        bytes += due[n]->cost;
-        follow_examine(due[n], true);
+    if (r->is_fresh) {
+        r->is_fresh = false;
+        start_volunteers(&due);
     }
-    free(due);
+    free(due.volunteers);
+    return due.next_ms;
 }

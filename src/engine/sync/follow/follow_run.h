@@ -2,8 +2,7 @@
 /* follow_run: runs a follow rule. It turns changes of the group's catalog and
  * of the local index into downloads:
  *
- *   changed item -> follow_examine.h -> follow_order.h -> pending download ->
- *   transfer -> result
+ *   changed item -> follow_examine.h -> its request (rule_request.h)
  *
  * Each rule scans the whole catalog once, and after that only the changes.
  */
@@ -20,8 +19,8 @@ struct catalog;
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed);
 
-/* The same for index_observe_copies(), and for the confined rules
- * (follow_once.h), which also see secondary copies. */
+/* The same for index_observe_copies(), and for the rules that stay in
+ * their directories, which also see secondary copies. */
 void follow_run_on_copy(void *follows, const struct index_row *row,
                         bool is_removed);
 
@@ -35,7 +34,9 @@ void follow_run_adopt(struct follow_rule *r, const struct catalog *k);
 void follow_run_changes(struct follow_rule *r);
 
 /* Handle the items whose delay has expired: retries, failed transfers, items
- * that exceeded --max, and downloads for --copies. */
-void follow_run_due(struct follow_rule *r);
+ * that exceeded --max, and downloads for --copies. Returns when to call it
+ * again if no item changes: the present while a download moves, or INT64_MAX.
+ */
+int64_t follow_run_due(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RUN_H */

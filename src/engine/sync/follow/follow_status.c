@@ -21,6 +21,7 @@
 #include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/placement/removed_items.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -62,7 +63,7 @@ static const struct rule_entry_type *entry_type_of(enum obstacle obstacle)
 
 static bool is_stored(const struct follow_rule *r)
 {
-    return !r->terms.is_once && follow_rule_is_mine(r);
+    return !follow_rule_is_once(r) && follow_rule_is_mine(r);
 }
 
 static struct follow_rule *first_rule(const struct core *c)
@@ -103,8 +104,8 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
     if (max > 0) {
         (void)snprintf(size, sizeof size, "--max=%" PRIu64, max);
     }
-    if (r->goal > 0) {
-        (void)snprintf(goal, sizeof goal, "--copies=%" PRIu32, r->goal);
+    if (r->terms.goal > 0) {
+        (void)snprintf(goal, sizeof goal, "--copies=%" PRIu32, r->terms.goal);
     }
     command = status_command(
         "follow", r->terms.group, operand, "--into", r->terms.directory, size,
@@ -119,9 +120,9 @@ static char *explain_download(const struct stalled_items *s)
 {
     const struct follow_item *i = s->first;
     struct core *c = i->rule->all->core;
-    const struct index_row *row = index_wanted(c->index, i->hash);
-    const bool waits_for_download =
-        i->state == FOLLOW_COMING || i->state == FOLLOW_WANTED;
+    const struct index_row *row = index_wanted(c->index, i->request.hash);
+    const bool waits_for_download = i->request.obstacle == OBSTACLE_DOWNLOAD ||
+                                    i->request.obstacle == OBSTACLE_IN_PROGRESS;
     struct copy_description d;
     char *why;
 
@@ -172,7 +173,7 @@ static char *explain(const struct stalled_items *s)
     }
     why = explain_download(s);
     why = why != NULL ? why : follow_reason_of_item(i);
-    why = why != NULL ? why : mem_strdup(i->why);
+    why = why != NULL ? why : mem_strdup(i->request.why);
     return why != NULL ? why : mem_strdup(_("its download is not moving"));
 }
 
@@ -292,8 +293,8 @@ static bool lacks_item(const struct follow_rule *r)
     const char *group_id = group_roster(group_find(c, r->terms.group))->group;
     const struct index_row *row = NULL;
 
-    if (r->terms.by == NULL || r->goal > 0 ||
-        follow_rule_declines(c, group_id, r->terms.by, r->terms.name)) {
+    if (r->terms.by == NULL || r->terms.goal > 0 ||
+        removed_items_has(c, group_id, r->terms.by, r->terms.name)) {
         return false;
     }
     while ((row = index_version(c->index, group_id, r->terms.by, r->terms.name,
@@ -363,7 +364,7 @@ static bool is_filed(const struct follow_item *i, enum obstacle obstacle)
         return false;
     }
     k = filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
-    hex_encode(i->hash, INDEX_HASH, hash);
+    hex_encode(i->request.hash, INDEX_HASH, hash);
     f = k != NULL ? catalog_get(k, hash) : NULL;
     return f != NULL && !f->is_directory;
 }
@@ -427,7 +428,7 @@ static bool is_reported(const struct follow_item *i, enum obstacle obstacle,
                         const struct rows *list)
 {
     if (obstacle == OBSTACLE_NONE) { /* a dirty item's state is out of date */
-        return i->is_dirty && is_overdue(i);
+        return i->request.is_dirty && is_overdue(i);
     }
     if (is_overdue(i)) {
         return true;
@@ -449,7 +450,7 @@ static void count_item(struct stalled_items *entries,
 
     s->dismissed += i->wait->is_dismissed && i->wait->entry == home;
     s->filed += weight == WEIGHT_FILED;
-    s->bytes += i->cost;
+    s->bytes += i->request.cost;
     if (s->count++ == 0 || weight > s->weight) {
         s->first = i;
         s->weight = weight;
@@ -466,15 +467,15 @@ static bool add_rule(const struct follow_rule *r, struct rows *list)
     unsigned filed;
     bool may_change = false;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const enum obstacle obstacle =
-            follow_obstacle_find(i, index_wanted(r->all->core->index, i->hash));
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        const enum obstacle obstacle = follow_obstacle_find(
+            i, index_wanted(r->all->core->index, i->request.hash));
 
         if (is_reported(i, obstacle, list)) {
             count_item(stalls, i, obstacle);
         }
-        may_change |=
-            i->wait->entry != RULE_ENTRY_NONE || i->state == FOLLOW_COMING;
+        may_change |= i->wait->entry != RULE_ENTRY_NONE ||
+                      i->request.obstacle == OBSTACLE_DOWNLOAD;
     }
     filed = stalls[RULE_ENTRY_MOVED].filed + stalls[RULE_ENTRY_REMOVED].filed;
     if (filed > 0 && !are_many_filed(r, filed)) {
@@ -524,13 +525,14 @@ bool follow_status_add(struct core *c, struct rows *list)
 static bool is_undecided(const struct follow_item *i)
 {
     const struct index_row *row =
-        index_wanted(i->rule->all->core->index, i->hash);
+        index_wanted(i->rule->all->core->index, i->request.hash);
 
-    if (i->is_dirty || i->state == FOLLOW_WANTED || i->state == FOLLOW_FAILED) {
+    if (i->request.is_dirty || i->request.obstacle == OBSTACLE_IN_PROGRESS ||
+        i->request.obstacle == OBSTACLE_FAILED) {
         return true;
     }
-    return i->state == FOLLOW_COMING && row != NULL && !row->is_paused &&
-           !transfer_queue_is_receiving(row->transfer);
+    return i->request.obstacle == OBSTACLE_DOWNLOAD && row != NULL &&
+           !row->is_paused && !transfer_queue_is_receiving(row->transfer);
 }
 
 bool follow_status_is_undecided(struct core *c, const char *group,
@@ -547,7 +549,7 @@ bool follow_status_is_undecided(struct core *c, const char *group,
         if (!r->is_walked) {
             return true;
         }
-        while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
             if (strcmp(i->name, name) == 0 && is_undecided(i)) {
                 return true;
             }
@@ -586,7 +588,7 @@ find_rule(struct core *c, const struct index_row *row, bool for_original)
     const struct follow_rule *r = first_rule(c);
 
     while (r != NULL &&
-           !(is_stored(r) && (r->updates_original || !for_original) &&
+           !(is_stored(r) && (r->terms.updates_original || !for_original) &&
              rule_terms_cover(&r->terms, row->group_id, row->by, row->name))) {
         r = TAILQ_NEXT(r, link);
     }

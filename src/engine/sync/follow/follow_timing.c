@@ -13,7 +13,6 @@
 #include "engine/local/store/storage.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_obstacle.h"
-#include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -218,7 +217,8 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
 {
     struct follows *all = i->rule->all;
     struct follow_wait *w = i->wait;
-    const struct index_row *row = index_wanted(all->core->index, i->hash);
+    const struct index_row *row =
+        index_wanted(all->core->index, i->request.hash);
     const enum obstacle obstacle = follow_obstacle_find(i, row);
     const bool is_intended = follow_obstacle_is_intended(i, row, obstacle);
     enum follow_clock_mode mode = FOLLOW_CLOCK_RUNNING;
@@ -253,13 +253,13 @@ static void advance_rule(struct follow_rule *r, int64_t now_ms)
     struct follow_item *i;
     size_t cursor = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         if (i->wait->has_restarted) { /* its earlier failures are over */
-            i->wait->has_restarted = i->is_stuck = false;
+            i->wait->has_restarted = false;
+            local_copies_note_progress(&i->request);
         }
         /* The state of a dirty item is out of date. */
-        if (!i->is_dirty) {
-            follow_vanished_recheck(i);
+        if (!i->request.is_dirty) {
             advance_item(i, now_ms);
         }
     }
@@ -273,7 +273,7 @@ static bool may_be_listed(struct follows *all, const struct follow_wait *w)
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->terms.is_once ||
+        if (follow_rule_is_once(r) ||
             !follow_waits_is_of_group(w, rule_terms_group_id(&r->terms))) {
             continue;
         }
@@ -330,7 +330,7 @@ void follow_timing_advance(struct follows *all)
     all->advanced_ms = now_ms;
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (!r->terms.is_once && follow_rule_group(r) != NULL) {
+        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
             advance_rule(r, now_ms);
         }
     }
@@ -347,7 +347,7 @@ static void dismiss_items(struct follow_rule *r, enum rule_entry entry)
     struct follow_item *i;
     size_t cursor = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         if (i->wait->entry == entry) {
             i->wait->is_dismissed = r->all->waits.is_outdated = true;
         }

@@ -172,7 +172,7 @@ static bool read_wait(struct follow_waits *all, struct unpack *u)
     w = add(all, key);
     w->entry = (enum rule_entry)entry;
     w->is_dismissed = is_dismissed;
-    w->absence = (enum follow_absence)absence;
+    w->absence = (enum copy_absence)absence;
     follow_clock_unpack(&w->clock, u);
     w->is_stored = true;
     w->stored_ms = w->clock.waited_ms;

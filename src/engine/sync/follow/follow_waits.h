@@ -6,19 +6,11 @@
 #define P2P_ENGINE_FOLLOW_WAITS_H
 
 #include "engine/sync/follow/follow_clock.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/obstacle/obstacle_entry.h"
 
 struct map;
 struct profiledb;
-
-/* What has gone, if the item's copy has vanished (follow_vanished.h). The
- * values are stored. */
-enum follow_absence {
-    ABSENCE_UNKNOWN,
-    ABSENCE_OF_COPY,
-    ABSENCE_OF_DIRECTORY,
-    ABSENCE_OF_ACCESS, /* the directory is there, but cannot be written */
-};
 
 struct follow_wait {
     struct follow_clock clock;
@@ -27,13 +19,11 @@ struct follow_wait {
     enum rule_entry entry;
     bool is_dismissed;
     bool has_restarted; /* by a piece, since the clock was last advanced */
-    enum follow_absence absence;
-    bool is_checking;   /* a worker is finding out `absence` */
-    int64_t checked_ms; /* when it last began to */
-    unsigned users;     /* the follow_items that point to it */
-    uint64_t download;  /* transfer_queue_serial() of the clock's pieces */
-    bool is_stored;     /* the row in profile.db has it, */
-    int64_t stored_ms;  /* with this `waited_ms` */
+    enum copy_absence absence;
+    unsigned users;    /* the follow_items that point to it */
+    uint64_t download; /* transfer_queue_serial() of the clock's pieces */
+    bool is_stored;    /* the row in profile.db has it, */
+    int64_t stored_ms; /* with this `waited_ms` */
     char key[];
 };
 

@@ -18,9 +18,7 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_examine.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/placement/rule_place.h"
-#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
@@ -60,8 +58,9 @@ static uint32_t count_pending(const struct follow_rule *r)
     size_t cursor = 0;
     uint32_t count = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        count += i->state != FOLLOW_REMOVED && i->state != FOLLOW_DONE;
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        count += i->request.obstacle != OBSTACLE_REMOVED &&
+                 i->request.obstacle != OBSTACLE_NONE;
     }
     return count;
 }
@@ -72,9 +71,9 @@ static bool is_adoptable(const struct follow_rule *r)
     size_t cursor = 0;
 
     do {
-        i = map_next(r->items, &cursor, NULL, NULL);
-    } while (i != NULL &&
-             !(i->failure == P2P_EOCCUPIED && i->state == FOLLOW_FAILED));
+        i = map_next(r->terms.requests, &cursor, NULL, NULL);
+    } while (i != NULL && !(i->request.retry.code == P2P_EOCCUPIED &&
+                            i->request.obstacle == OBSTACLE_FAILED));
     return i != NULL;
 }
 
@@ -130,7 +129,7 @@ static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
         .exclude = selection_words(r->terms.words, SELECT_EXCLUDE),
         .max = r->terms.budget.max,
         .used = local_copies_count_used(r->all->core, &r->terms),
-        .copies = r->goal,
+        .copies = r->terms.goal,
         .pending = count_pending(r),
         .takes_hidden = r->terms.takes_hidden,
         .keeps_deleted = r->terms.keeps_deleted,
@@ -219,15 +218,30 @@ void follows_look(struct core *c, struct follow_rule *only, struct rule_look l)
     TAILQ_FOREACH(r, &c->follows->rules, link)
     {
         if (only != NULL ? r == only
-                         : !r->terms.is_once && follow_rule_is_mine(r)) {
+                         : !follow_rule_is_once(r) && follow_rule_is_mine(r)) {
             add_row(&l.rows, r, l.begins);
         }
     }
     submit_look(mem_dup(&l, sizeof l));
 }
 
-/* Send one notice for all items that newly cannot be downloaded. A first
- * failure is not reported, since the retry may succeed. */
+/* A first failure does not count, since the retry may succeed. */
+static bool is_left_out(const struct rule_request *q)
+{
+    switch (q->obstacle) {
+    case OBSTACLE_ORIGINAL:
+    case OBSTACLE_OVER_MAX:
+    case OBSTACLE_NO_HOLDER:
+    case OBSTACLE_HIDDEN:
+        return true;
+    case OBSTACLE_FAILED:
+        return q->retry.failures > 1;
+    default:
+        return false;
+    }
+}
+
+/* Send one notice for all items that newly cannot be downloaded. */
 static void tell_left(struct follow_rule *r)
 {
     struct follow_item *i, *first = NULL;
@@ -235,9 +249,8 @@ static void tell_left(struct follow_rule *r)
     unsigned count = 0;
     char *name, *why;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (!i->is_told && i->state >= FOLLOW_ORIGINAL &&
-            (i->state != FOLLOW_FAILED || i->failures > 1)) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (!i->is_told && is_left_out(&i->request)) {
             i->is_told = true;
             first = count++ == 0 ? i : first;
         }
@@ -268,10 +281,11 @@ static struct follow_rule *rule_for(struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (!r->terms.is_once &&
+        if (!follow_rule_is_once(r) &&
             rule_terms_cover(&r->terms, l->group, l->by, l->name) &&
             follow_rule_group(r) != NULL &&
-            (r->updates_original || original_behind(r->all->core, l) == NULL)) {
+            (r->terms.updates_original ||
+             original_behind(r->all->core, l) == NULL)) {
             break;
         }
     }
@@ -288,7 +302,8 @@ bool follows_has_item(const struct core *c, const struct listing *l)
     struct follow_rule *r = c->follows != NULL ? rule_for(c->follows, l) : NULL;
     const struct follow_item *i =
         r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
-    char *why = i != NULL && !i->is_dirty ? follow_reason_of_item(i) : NULL;
+    char *why =
+        i != NULL && !i->request.is_dirty ? follow_reason_of_item(i) : NULL;
     const bool is_coming = r != NULL && why == NULL;
 
     free(why);
@@ -344,14 +359,16 @@ void follows_cancel(void *rule)
         r->request = 0;
         return;
     }
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const struct index_row *row = follow_order_row(i);
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        const struct index_row *row = local_copies_rule_row(&i->request);
         const bool has_begun = row != NULL && row->pending == NULL;
 
-        if (i->state == FOLLOW_COMING && has_begun && !row->is_paused) {
+        if (i->request.obstacle == OBSTACLE_DOWNLOAD && has_begun &&
+            !row->is_paused) {
             task_set_sequel(r->all->core, r->request, "download");
         }
-        drops_files |= r->terms.subtree != NULL && !has_begun && !i->is_skipped;
+        drops_files |=
+            r->terms.subtree != NULL && !has_begun && !i->request.is_skipped;
     }
     follows_end_rule(r, P2P_ECANCELED,
                      drops_files ? _("canceled; repeat the command for the "
@@ -374,14 +391,17 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
     const struct follow_item *i;
     size_t cursor = 0;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (i->is_dirty || i->state == FOLLOW_WANTED ||
-            (i->state == FOLLOW_FAILED && i->failures < 2) ||
-            (i->state == FOLLOW_COMING && now - r->progress_ms < PATIENCE_MS)) {
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (i->request.is_dirty ||
+            i->request.obstacle == OBSTACLE_IN_PROGRESS ||
+            (i->request.obstacle == OBSTACLE_FAILED &&
+             i->request.retry.failures < 2) ||
+            (i->request.obstacle == OBSTACLE_DOWNLOAD &&
+             now - r->progress_ms < PATIENCE_MS)) {
             return false;
         }
     }
-    return r->is_walked && follow_examine_count_looks(r->all->core) == 0 &&
+    return r->is_walked && local_copies_count_looks(r->all->core) == 0 &&
            !is_announcing(r, now);
 }
 
@@ -477,9 +497,10 @@ static void end_once(struct follow_rule *r)
     }
     if (count == 0) {
         task_disown(r->all->core, r->request, r);
-        follows_look(r->all->core, r,
-                     (struct rule_look){.request = r->request,
-                                        .needs_disk = map_count(r->items) > 0});
+        follows_look(
+            r->all->core, r,
+            (struct rule_look){.request = r->request,
+                               .needs_disk = map_count(r->terms.requests) > 0});
         r->request = 0;
         follows_end_rule(r, 0, NULL);
         return;
@@ -495,14 +516,15 @@ static const struct follow_item *find_waiting(const struct follow_rule *r)
     size_t cursor = 0;
 
     do {
-        i = map_next(r->items, &cursor, NULL, NULL);
-    } while (i != NULL && i->state != FOLLOW_COMING && i->state != FOLLOW_AWAY);
+        i = map_next(r->terms.requests, &cursor, NULL, NULL);
+    } while (i != NULL && i->request.obstacle != OBSTACLE_DOWNLOAD &&
+             i->request.obstacle != OBSTACLE_AWAY);
     return i;
 }
 
 static void tell_wait(const struct follow_item *i)
 {
-    const struct index_row *row = follow_order_row(i);
+    const struct index_row *row = local_copies_rule_row(&i->request);
     char *why =
         row != NULL && !row->is_paused ? follow_reason_of_item(i) : NULL;
 
@@ -548,7 +570,7 @@ static void on_list(void *rule, int code, const char *text,
  * for them. */
 static int64_t poll_pause_ms(const struct follow_rule *r, const struct group *g)
 {
-    if (r->goal == 0) {
+    if (r->terms.goal == 0) {
         return INT64_MAX;
     }
     return r->has_wanted || r->entries != group_roster(g)->count ? TICK_MS
@@ -570,8 +592,8 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
         r->ask_pause_ms *= r->is_asking;
         /* Directly connected members push what they have, so their counts are
          * always fresh. */
-        r->is_fresh |=
-            r->goal > 0 && filelist_has_neighbours(c->files, r->terms.group);
+        r->is_fresh |= r->terms.goal > 0 &&
+                       filelist_has_neighbours(c->files, r->terms.group);
         return false;
     }
     r->is_listed &= filelist_is_current(c->files, r->terms.group);
@@ -583,7 +605,7 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
             r->ask_pause_ms < ASK_MAX_MS ? r->ask_pause_ms + TICK_MS : 0;
         filelist_ask(c->files, r->terms.group, r->terms.name, on_list, r);
     }
-    return !r->is_listed || r->goal > 0;
+    return !r->is_listed || r->terms.goal > 0;
 }
 
 static void run_rules(struct follows *all, bool is_tick)
@@ -596,7 +618,7 @@ static void run_rules(struct follows *all, bool is_tick)
         const struct group *g = follow_rule_group(r);
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && r->terms.is_once && r->accepted == NULL) {
+        if (g == NULL && follow_rule_is_once(r) && r->accepted == NULL) {
             follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
         if (g == NULL || filelist_must_wait(all->core->files, r->terms.group)) {
@@ -608,14 +630,15 @@ static void run_rules(struct follows *all, bool is_tick)
         if (is_tick || r->is_fresh) {
             follow_run_due(r);
         }
-        items += map_count(r->items);
-        if (is_tick && !r->terms.is_once) {
+        items += map_count(r->terms.requests);
+        if (is_tick && !follow_rule_is_once(r)) {
             tell_left(r);
-        } else if (r->terms.is_once && (is_tick || map_count(r->items) == 0) &&
+        } else if (follow_rule_is_once(r) &&
+                   (is_tick || map_count(r->terms.requests) == 0) &&
                    is_settled(r, loop_now_ms(all->core->loop))) {
             settle(r);
         } else {
-            is_waiting |= r->terms.is_once;
+            is_waiting |= follow_rule_is_once(r);
         }
     }
     /* With many items, the tick is soon enough. */
@@ -659,7 +682,7 @@ bool follows_has_any(const struct core *c)
 
     TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (!r->terms.is_once && follow_rule_group(r) != NULL) {
+        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
             return true;
         }
     }
@@ -683,7 +706,7 @@ void follows_group_lost(struct core *c, const char *group)
             follow_accepted_delete(r);
             tell_failure(r, why_no_group(c));
             follows_end_rule(r, P2P_EACCES, why_no_group(c));
-        } else if (r->terms.is_once) {
+        } else if (follow_rule_is_once(r)) {
             continue;
         } else if (r->is_leaving) {
             follow_rule_delete(r);
@@ -703,22 +726,19 @@ static void on_places_seen(void *core)
 
     if (!c->is_stopping) {
         c->follows->has_seen_places = true;
-        follow_once_delete_unused(c);
+        local_copies_delete_marks(c);
         /* This refreshes the stored identities of the disks. */
         follows_look(c, NULL, (struct rule_look){0});
         follows_wake(c);
     }
 }
 
-void follows_open(struct core *c, void (*on_rules)(struct core *c),
-                  bool (*is_dismissed)(struct core *c,
-                                       const struct index_row *row))
+void follows_open(struct core *c, void (*on_rules)(struct core *c))
 {
     struct follows *all = mem_calloc(1, sizeof *all);
 
     all->core = c;
     all->on_rules = on_rules;
-    all->is_dismissed = is_dismissed;
     TAILQ_INIT(&all->rules);
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);

@@ -15,11 +15,8 @@ struct index_row;
 struct listing;
 
 /* Load the stored rules; call after local_copies_load(). `on_rules` runs
- * whenever a rule has been added or has ended. `is_dismissed` tells whether the
- * user has dismissed the warning about a damaged copy. */
-void follows_open(struct core *c, void (*on_rules)(struct core *c),
-                  bool (*is_dismissed)(struct core *c,
-                                       const struct index_row *row));
+ * whenever a rule has been added or has ended. */
+void follows_open(struct core *c, void (*on_rules)(struct core *c));
 /* End all rules; their records stay. Call before local_copies_stop(). */
 void follows_stop(struct core *c);
 /* Call after the workers have ended, and before local_copies_close(). */

@@ -3,6 +3,7 @@
  * for the rules. follows.c runs the rules that are made here. */
 #include "config.h"
 
+#include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follows.h"
 
@@ -27,7 +28,6 @@
 #include "engine/sync/path_check/path_root.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/follow/follow_lost.h"
-#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/follow/follow_refill.h"
@@ -49,7 +49,7 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 
     TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (g != NULL && !r->terms.is_once &&
+        if (g != NULL && !follow_rule_is_once(r) &&
             strcmp(r->terms.key, group_key(g)) == 0 &&
             text_equal(r->terms.by, by) && text_equal(r->terms.name, name)) {
             return r;
@@ -117,13 +117,13 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
     r->terms.keeps_deleted = choice == KEEP_ON;
     while ((row = index_next_copy(c->index, r->terms.group, &cursor)) != NULL) {
         const bool is_of_rule =
-            r->terms.is_confined
+            follow_rule_is_confined(r)
                 ? mounts_is_below(row->directory, r->terms.directory)
                 : row->role == INDEX_MAIN;
 
         if (is_of_rule && (!row->is_original || choice == KEEP_OFF) &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name) &&
-            !follow_job_is_foreign(r, row)) {
+            !local_copies_is_job_copy(&r->terms, row)) {
             kept_set_choice(profile_db(c->profile), row->copy, choice);
         }
     }
@@ -135,7 +135,7 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
                           const struct follow_rule *before)
 {
     r->terms.budget.max = (uint64_t)command->bytes;
-    r->goal =
+    r->terms.goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
     r->terms.takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN);
     if (before == NULL || command_has(command, COMMAND_OPTION_EXACT)) {
@@ -144,8 +144,8 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
     if (r->terms.budget.max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
         r->terms.budget.max = before->terms.budget.max;
     }
-    if (r->goal == 0 && !r->terms.is_once) {
-        r->goal = before->goal;
+    if (r->terms.goal == 0 && !follow_rule_is_once(r)) {
+        r->terms.goal = before->terms.goal;
     }
     r->terms.takes_hidden |= before->terms.takes_hidden;
 }
@@ -160,17 +160,17 @@ static void choose_selection(struct follow_rule *r,
 
     follow_rule_select(r, model, p->exclusions, command->only,
                        command->exclude);
-    r->has_new_selection &= !r->terms.is_once;
-    r->typed_only = mem_strdup(command->only);
-    r->typed_exclude = mem_strdup(command->exclude);
+    r->has_new_selection &= !follow_rule_is_once(r);
+    r->terms.typed_only = mem_strdup(command->only);
+    r->terms.typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
-    r->asks_for_files =
+    r->terms.asks_for_files =
         command->only != NULL || selection_has(typed, SELECT_EXCLUDE, "");
     /* A stored rule also gets warnings about the exclusions that it
      * inherits. */
     exclude = selection_words(r->terms.words, SELECT_EXCLUDE);
     r->terms.check = word_check_new(
-        command->only, r->terms.is_once ? command->exclude : exclude);
+        command->only, follow_rule_is_once(r) ? command->exclude : exclude);
     free(exclude);
     selection_clear(&typed);
 }
@@ -184,7 +184,8 @@ static void choose_original(struct follow_rule *r,
     const struct index_row *own =
         r->terms.name != NULL ? original_of(c, &p->item) : NULL;
 
-    r->updates_original = text_equal(r->terms.by, profile_user_id(c->profile));
+    r->terms.updates_original =
+        text_equal(r->terms.by, profile_user_id(c->profile));
     if (own == NULL) {
         return;
     }
@@ -192,8 +193,8 @@ static void choose_original(struct follow_rule *r,
         mem_set_string(&r->terms.directory, own->directory);
         return;
     }
-    r->updates_original = false;
-    if (!r->terms.is_confined) {
+    r->terms.updates_original = false;
+    if (!follow_rule_is_confined(r)) {
         core_warn(c, p->task.command->request, "own_original", r->terms.group,
                   _("%s/%s is your original: a rule for another directory "
                     "neither updates nor copies it"),
@@ -223,6 +224,17 @@ static const struct follow_rule *find_model(const struct pending_follow *p,
     return before != NULL ? before : find(p->task.core, g, NULL, NULL);
 }
 
+static enum request_source source_of(const struct pending_follow *p)
+{
+    if (p->start == NULL) {
+        return SOURCE_RULE;
+    }
+    if (p->subtree != NULL) {
+        return SOURCE_TREE;
+    }
+    return p->has_into ? SOURCE_JOB : SOURCE_ONCE;
+}
+
 static struct follow_rule *make_rule(struct pending_follow *p,
                                      const struct group *g)
 {
@@ -235,17 +247,16 @@ static struct follow_rule *make_rule(struct pending_follow *p,
 
     r->terms.directory = mem_strdup(
         p->start != NULL ? path_survey_root(p->start) : p->directory);
-    r->terms.is_once = p->start != NULL;
-    r->request = r->terms.is_once ? command->request : 0;
-    r->terms.is_confined = r->terms.is_once && p->has_into;
-    r->start = p->start;
+    r->terms.traits = request_source_traits(source_of(p));
+    r->request = follow_rule_is_once(r) ? command->request : 0;
+    r->terms.survey = p->start;
     p->start = NULL;
     r->terms.subtree = p->subtree;
     p->subtree = NULL;
     if (r->terms.subtree != NULL) {
         before = model = NULL; /* `get` fetches all that it names */
     }
-    if (r->terms.is_confined && model != NULL &&
+    if (follow_rule_is_confined(r) && model != NULL &&
         strcmp(model->terms.directory, r->terms.directory) != 0) {
         before = model = NULL; /* their options are for another directory */
     }
@@ -275,12 +286,12 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
         follow_accepted_store(r, filelist_catalog(c->files, r->terms.group),
                               command_has(command, COMMAND_OPTION_ADOPT));
     }
-    follow_rule_note_group(c, group_roster(g)->group);
+    removed_items_note_group(c, group_roster(g)->group);
     follow_copies_check(r, command);
     if (command_has(command, COMMAND_OPTION_ADOPT)) {
         follow_run_adopt(r, filelist_catalog(c->files, r->terms.group));
     }
-    if (r->terms.is_once) {
+    if (follow_rule_is_once(r)) {
         copywatch_distrust();
         task_own(c, r->request, follows_cancel, r);
         follows_look(c, r, (struct rule_look){.begins = true});
@@ -293,8 +304,8 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
         follow_lost_forget(r, p->losses);
     }
     if (r->terms.name != NULL) {
-        follow_rule_decline(c, group_roster(g)->group, r->terms.by,
-                            r->terms.name, false);
+        removed_items_set(c, group_roster(g)->group, r->terms.by, r->terms.name,
+                          false);
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
@@ -346,7 +357,7 @@ static void examine_work(void *task)
 
     if (p->start != NULL) {
         path_survey_run(p->start, p->db);
-        follow_rule_find_declined(p->db, p->start);
+        removed_items_survey(p->db, p->start);
         if (p->original != NULL && !names_original(p)) {
             p->refusal = (struct err){0}; /* it makes a secondary copy */
         }
@@ -639,7 +650,7 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
     const bool has_group = follow_rule_group(r) != NULL;
     const struct catalog_file *f;
 
-    if (r->terms.is_once || !follow_rule_is_mine(r) ||
+    if (follow_rule_is_once(r) || !follow_rule_is_mine(r) ||
         !text_equal(r->terms.group, command->group)) {
         return false;
     }
@@ -727,8 +738,8 @@ static void note_file(struct core *c, const struct index_row *row, bool stays)
 
     TAILQ_FOREACH(r, &c->follows->rules, link)
     {
-        if (r->start != NULL) {
-            path_survey_note_file(r->start, path, stays);
+        if (r->terms.survey != NULL) {
+            path_survey_note_file(r->terms.survey, path, stays);
         }
     }
     free(path);
@@ -740,7 +751,7 @@ static void decline(struct core *c, const struct index_row *row,
     if (row == NULL) {
         return;
     }
-    follow_rule_decline_copy(c, row);
+    removed_items_add_copy(c, row);
     note_file(c, row, command->kind != COMMAND_REMOVE && !row->is_away);
     note_removal(c, row);
 }

@@ -47,7 +47,7 @@ struct rule_demand {
 
 /* All pointers are borrowed. */
 struct copy_request {
-    enum request_source source;
+    enum request_source source; /* unless it has a rule */
     enum copy_target target;
     const char *group; /* NULL: search all of the user's groups */
     const char *words; /* the item's name, as the user typed it */
@@ -70,7 +70,7 @@ struct copy_request {
     bool takes_hidden;     /* consent to dotfiles (hidden_consent.h) */
     bool adopts;           /* --adopt: build on the files at the path */
     bool updates_original; /* may update the user's own original */
-    /* The rest is only for SOURCE_RULE. */
+    /* The rest is only for a rule. */
     struct rule_demand rule;
     bool restores;  /* download even the files that the user has deleted */
     bool is_paused; /* it waits for `resume` */

@@ -10,9 +10,11 @@
 #define P2P_ENGINE_LOCAL_COPIES_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "engine/sync/local_copies/copy_request.h"
+#include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_terms.h"
 
 struct bitfield;
@@ -26,6 +28,7 @@ struct item_record;
 struct listing;
 struct manifest;
 struct open_request;
+struct path_search;
 struct row_file;
 struct storage_stamp;
 
@@ -113,6 +116,92 @@ uint64_t local_copies_room_left(struct core *c, struct rule_terms *terms,
  * the setting allows it and the trash is large enough for that. */
 void local_copies_make_room(struct core *c, struct rule_terms *terms,
                             uint64_t cost);
+
+/* The copy of the item of `l` that the rule is concerned with, or NULL: the one
+ * in its directory if it stays there, otherwise the original or else the main
+ * download. */
+struct index_row *local_copies_rule_copy(const struct rule_terms *terms,
+                                         const struct listing *l);
+
+/* Whether `terms` are a stored rule's, and `row` is a job copy (job_mark.h) of
+ * another directory. */
+bool local_copies_is_job_copy(const struct rule_terms *terms,
+                              const struct index_row *row);
+
+/* Whether `row` is a download that lies elsewhere than a rule with this
+ * `directory` would put it. A single file may be in a subdirectory, as served
+ * files are. */
+bool local_copies_lies_elsewhere(const struct index_row *row,
+                                 const char *directory);
+
+/* Let the copies that these searches have found take over as main copies. If
+ * one of them may not, none does, and the result is an error code. */
+int local_copies_take_over(struct core *c, const struct path_search *searches,
+                           size_t count, struct err *e);
+
+/* Whether a command's rule may add files to the selection of this open copy. */
+bool local_copies_may_widen(const struct rule_terms *terms,
+                            const struct index_row *copy);
+
+/* Delete what is stored about the selections of copies that were removed. */
+void local_copies_delete_marks(struct core *c);
+
+/* ---- A rule's requests -------------------------------------------------- */
+
+/* `q` is all zero at first, and borrows `name`. Closing cancels its pending
+ * download. */
+void local_copies_open_request(struct rule_terms *terms, struct rule_request *q,
+                               const char *by, const char *name);
+void local_copies_close_request(struct rule_request *q);
+struct rule_request *local_copies_find_request(const struct rule_terms *terms,
+                                               const char *by,
+                                               const char *name);
+
+/* Put the request into `dirty` of its terms, or take it out. */
+void local_copies_notify(struct rule_request *q);
+void local_copies_clean(struct rule_request *q);
+
+/* Take its steps until it waits. Returns true if the item needs nothing more.
+ * Call it for a dirty request, and at its `due_ms`. */
+bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish);
+
+/* The rule does not know the item's version yet, and looks again soon. */
+void local_copies_postpone(struct rule_request *q);
+
+/* `row`, a copy of the item, has changed. Notes which files a command waits for
+ * (transfer_promise.h). */
+void local_copies_note_selection(struct rule_request *q,
+                                 const struct index_row *row);
+
+/* A piece has arrived that it had long waited for. */
+void local_copies_note_progress(struct rule_request *q);
+
+/* End the backoff of a request that has failed. */
+void local_copies_retry_now(struct rule_request *q);
+
+/* Rules run unattended, so a failed transfer is resumed: with exponential
+ * backoff, or for a command a single time. Returns when to call this again,
+ * which is the present if it has resumed one, or INT64_MAX. */
+int64_t local_copies_resume_failed(struct rule_request *q);
+
+/* Forget the vanished copy `row`, so that the item is downloaded as a new one.
+ */
+void local_copies_refill(struct rule_request *q, struct index_row *row);
+
+/* The rule's copy of the version, or else its pending download, or NULL. */
+struct index_row *local_copies_rule_row(const struct rule_request *q);
+
+/* Of two downloads of one version, one waits to copy from the other. Returns
+ * the one that `row` waits for, or else `row`, which may be NULL. */
+const struct index_row *local_copies_active_row(const struct core *c,
+                                                const struct index_row *row);
+
+/* With OBSTACLE_DOWNLOAD: whether that is running or merely queued, as opposed
+ * to stalled. */
+bool local_copies_is_moving(const struct rule_request *q);
+
+/* The number of checks of paths that requests still wait for. */
+size_t local_copies_count_looks(struct core *c);
 
 /* ---- Commands for pending downloads ------------------------------------- */
 

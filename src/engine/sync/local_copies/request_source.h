@@ -9,7 +9,10 @@
 enum request_source {
     SOURCE_GET,
     SOURCE_LINK, /* for a guest who asks for files that are not here */
-    SOURCE_RULE, /* a follow rule, also with --once */
+    SOURCE_RULE, /* a stored follow rule */
+    SOURCE_ONCE, /* `follow --once` */
+    SOURCE_JOB,  /* the same with --into */
+    SOURCE_TREE, /* `get` of a served directory */
 };
 
 struct source_traits {
@@ -31,6 +34,21 @@ struct source_traits {
     bool has_typed_selection;
     /* Its --only becomes a part of the copy's selection. */
     bool keeps_selection;
+
+    /* The rest tells the kinds of rules apart. */
+    /* It lasts until `unfollow`, and retries for as long. Otherwise a command
+     * waits for it, and its success means that the data is there. */
+    bool is_standing;
+    /* It sees and changes only the copies in its directory. An item that has
+     * its main copy elsewhere gets a secondary one. */
+    bool stays_in_directory;
+    /* It checks the path of a copy that seems to be current. */
+    bool checks_path;
+    /* A copy that has vanished with its directory is downloaded again, or with
+     * the second, any that has vanished. */
+    bool refills_directory, refills_deleted;
+    /* It only adds to a copy's selection, instead of replacing that. */
+    bool widens_selection;
 };
 
 const struct source_traits *request_source_traits(enum request_source source);

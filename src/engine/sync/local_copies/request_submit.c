@@ -51,7 +51,8 @@ static struct open_request *make_request(struct core *c,
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
     o->filter = selection_copy(w->filter);
-    o->traits = request_source_traits(w->source);
+    o->traits = w->rule.terms != NULL ? w->rule.terms->traits
+                                      : request_source_traits(w->source);
     o->target = w->target;
     o->anew_directory = w->target == TARGET_ANYWHERE && w->is_of_script
                             ? mem_strdup(w->directory)

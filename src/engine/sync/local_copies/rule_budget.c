@@ -98,7 +98,7 @@ static bool counts_for(const struct rule_terms *terms,
     if (row->is_original || (row->is_away && !row->is_unmounted)) {
         return false;
     }
-    return (row->role == INDEX_MAIN || terms->is_confined) &&
+    return (row->role == INDEX_MAIN || terms->traits->stays_in_directory) &&
            mounts_is_below(row->directory, terms->directory) &&
            rule_terms_cover(terms, row->group_id, row->by, row->name);
 }

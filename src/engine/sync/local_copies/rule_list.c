@@ -12,10 +12,14 @@
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/placement/listed_files.h"
+#include "util/map.h"
 #include "util/text.h"
 
 void local_copies_add_rule(struct core *c, struct rule_terms *terms)
 {
+    terms->core = c;
+    terms->requests = map_new();
+    TAILQ_INIT(&terms->dirty);
     TAILQ_INSERT_TAIL(&c->local_copies->rules, terms, link);
 }
 
@@ -23,7 +27,7 @@ void local_copies_remove_rule(struct core *c, struct rule_terms *terms)
 {
     TAILQ_REMOVE(&c->local_copies->rules, terms, link);
     listed_files_unref(terms->known);
-    terms->known = NULL;
+    map_free(terms->requests, NULL);
 }
 
 bool rule_list_covers(const struct local_copies *all,
@@ -46,7 +50,7 @@ bool rule_list_is_outside(const struct local_copies *all,
 
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (rule->is_once ||
+        if (!rule->traits->is_standing ||
             !rule_terms_cover(rule, row->group_id, row->by, row->name)) {
             continue;
         }
@@ -66,7 +70,7 @@ const struct rule_terms *rule_list_find_stored(const struct local_copies *all,
 
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (rule->is_once || strcmp(rule->key, terms->key) != 0) {
+        if (!rule->traits->is_standing || strcmp(rule->key, terms->key) != 0) {
             continue;
         }
         if (text_equal(rule->name, name) && text_equal(rule->by, by)) {

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "engine/group/history/group.h"
+#include "engine/local/selection/selection.h"
+#include "engine/local/selection/selection_internal.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
 
@@ -28,6 +30,16 @@ bool rule_terms_cover(const struct rule_terms *terms, const char *group_id,
     }
     return terms->name == NULL ||
            (strcmp(terms->name, name) == 0 && strcmp(terms->by, by) == 0);
+}
+
+struct file_selection *rule_terms_selection(const struct rule_terms *terms)
+{
+    struct file_selection *changes = NULL;
+
+    selection_add(&changes, SELECT_EXCLUDE, "");
+    selection_add(&changes, SELECT_ONLY, "");
+    selection_append(&changes, terms->words);
+    return changes;
 }
 
 void rule_terms_expire(struct rule_terms *terms, int64_t now_ms)

@@ -342,8 +342,8 @@ static bool is_skipped(const struct open_request *o,
 {
     const struct rule_terms *terms = o->rule.terms;
     const struct manifest *m = o->attempt->manifest;
-    const struct choice_sum excluded =
-        selection_sum_excluded(terms->is_once ? terms->words : filter, m);
+    const struct choice_sum excluded = selection_sum_excluded(
+        terms->traits->widens_selection ? terms->words : filter, m);
 
     if (!served_subtree_admits(terms->subtree, o->all->core, o->group, m)) {
         return true;

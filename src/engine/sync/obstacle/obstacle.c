@@ -97,6 +97,7 @@ static const struct obstacle_type types[OBSTACLES] = {
                          .unbegun_state = TRANSFER_FAILED},
 
     [OBSTACLE_IN_PROGRESS] = {.word = "none", .traits = OBSTACLE_IS_QUIET},
+    [OBSTACLE_DOWNLOAD] = {.word = "none", .traits = OBSTACLE_IS_QUIET},
     [OBSTACLE_TURN] = {.word = "queue", .traits = OBSTACLE_IS_QUIET},
     [OBSTACLE_OVER_MAX] = {.word = "max",
                            .sentence = N_("the rule's --max leaves no room"),

@@ -57,6 +57,7 @@ enum obstacle {
 
     /* Of an item that a rule follows. */
     OBSTACLE_IN_PROGRESS, /* only time */
+    OBSTACLE_DOWNLOAD,    /* whatever its download or its check waits for */
     OBSTACLE_TURN,        /* the user's other downloads come first */
     OBSTACLE_OVER_MAX,
     OBSTACLE_HIDDEN,

@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: MIT */
+/* Shortening can remove every separator from a served file's name. */
+#include "config.h"
+
+#include "engine/sync/local_copies/rule_target.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/rule_list.h"
+#include "engine/sync/local_copies/rule_request.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/placement/job_mark.h"
+#include "engine/sync/placement/rule_place.h"
+#include "engine/sync/transfer/copy_describe.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "msgq/rows.h"
+#include "trust/listing.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "util/name_fold.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+static bool may_be_served(const struct index_row *row)
+{
+    const bool may_be_shortened = strchr(row->name, '~') != NULL &&
+                                  strlen(row->name) > TEXT_COMPONENT_MAX / 2;
+
+    return !row->is_directory &&
+           (may_be_shortened || strstr(row->name, NAME_FOLD_SEPARATOR) != NULL);
+}
+
+/* A copy that the user has saved under another name is not the rule's. */
+static bool is_at_top(const struct rule_terms *terms,
+                      const struct index_row *row)
+{
+    if (strcmp(row->directory, terms->directory) != 0) {
+        return false;
+    }
+    return row->has_own_name ||
+           rule_place_has_given(profile_db(terms->core->profile),
+                                terms->directory, row->file_name);
+}
+
+/* Whether the first component of `relative` is the name that a rule would give
+ * the item of `m`, or one that a rule has given instead. */
+static bool has_top_name(const struct rule_terms *terms,
+                         const struct manifest *m, const char *relative)
+{
+    char *usual = rule_place_top_name(m);
+    char *top = mem_strndup(relative, strcspn(relative, "/"));
+    const bool has = strcmp(top, usual) == 0 ||
+                     rule_place_has_given(profile_db(terms->core->profile),
+                                          terms->directory, top);
+
+    free(top);
+    free(usual);
+    return has;
+}
+
+/* Whether a single file whose name may stand for a served path is in its tree.
+ * `get` saves such a file under that name, in any directory. */
+static bool is_in_tree(const struct rule_terms *terms,
+                       const struct index_row *row, const char *relative)
+{
+    char *name = manifest_served_name(relative, false);
+    bool is = strchr(relative, '/') != NULL && strcmp(name, row->name) == 0;
+    struct manifest *m = is ? NULL : transfer_read_manifest(terms->core, row);
+
+    if (m != NULL && m->served_path == NULL) {
+        is = is_at_top(terms, row);
+    } else if (m != NULL) { /* names on the way may be escaped */
+        is = rule_place_is_at(m, relative) && has_top_name(terms, m, relative);
+    }
+    manifest_free(m);
+    free(name);
+    return is;
+}
+
+bool rule_target_is_in_directory(const struct rule_terms *terms,
+                                 const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name);
+    const char *rest = path + strnlen(path, strlen(terms->directory));
+    bool is;
+
+    if (!mounts_is_below(path, terms->directory)) {
+        is = false;
+    } else if (row->pending != NULL || *rest == '\0') {
+        is = true;
+    } else if (may_be_served(row)) {
+        is = is_in_tree(terms, row, rest + (*rest == '/'));
+    } else {
+        is = is_at_top(terms, row);
+    }
+    free(path);
+    return is;
+}
+
+/* One of that version is preferred. */
+static struct index_row *find_in_directory(const struct rule_terms *terms,
+                                           const struct listing *l)
+{
+    struct index_row *row = NULL, *newest = NULL;
+    uint8_t hash[INDEX_HASH] = {0};
+
+    (void)hex_decode(l->hash, hash, sizeof hash);
+    while ((row = index_named_copy(terms->core->index, l->name, row)) != NULL) {
+        const bool is_same = memcmp(row->hash, hash, sizeof hash) == 0;
+
+        if (row->pending != NULL || !(is_same || index_is_of(row, l)) ||
+            !rule_target_is_in_directory(terms, row)) {
+            continue;
+        }
+        if (is_same) {
+            return row;
+        }
+        if (newest == NULL || row->serial > newest->serial) {
+            newest = row;
+        }
+    }
+    return newest;
+}
+
+struct index_row *local_copies_rule_copy(const struct rule_terms *terms,
+                                         const struct listing *l)
+{
+    struct index *x = terms->core->index;
+    struct index_row *original;
+
+    if (terms->traits->stays_in_directory) {
+        return find_in_directory(terms, l);
+    }
+    original = index_main(x, l, INDEX_ORIGINAL);
+    return original != NULL ? original : index_main(x, l, INDEX_DOWNLOAD);
+}
+
+struct index_row *local_copies_rule_row(const struct rule_request *q)
+{
+    const struct index *x = q->terms->core->index;
+    struct index_row *row = NULL, *pending = NULL;
+
+    if (!q->terms->traits->stays_in_directory) {
+        return index_wanted(x, q->hash);
+    }
+    while ((row = index_with_hash(x, q->hash, row)) != NULL) {
+        if (rule_target_is_in_directory(q->terms, row)) {
+            if (row->pending == NULL) {
+                return row;
+            }
+            pending = row;
+        }
+    }
+    return pending;
+}
+
+const struct index_row *local_copies_active_row(const struct core *c,
+                                                const struct index_row *row)
+{
+    const struct index_row *active = row != NULL && row->is_standby
+                                         ? index_active(c->index, row->hash)
+                                         : NULL;
+    const bool is_downloading = active != NULL &&
+                                active->state == INDEX_INCOMPLETE &&
+                                !active->is_paused;
+
+    return is_downloading ? active : row;
+}
+
+bool local_copies_is_moving(const struct rule_request *q)
+{
+    struct core *c = q->terms->core;
+    const struct index_row *row =
+        local_copies_active_row(c, local_copies_rule_row(q));
+
+    if (row != NULL && row->transfer != NULL) {
+        return !transfer_queue_is_stalled(row->transfer) &&
+               !transfer_queue_is_parked(row->transfer);
+    }
+    return row != NULL && copy_state(c, row) == TRANSFER_QUEUED;
+}
+
+const struct rule_terms *rule_target_stored_rule(const struct rule_request *q)
+{
+    return rule_list_find_stored(q->terms->core->local_copies, q->terms, q->by,
+                                 q->name);
+}
+
+bool rule_target_has_rule_elsewhere(const struct rule_request *q)
+{
+    const struct rule_terms *stored = rule_target_stored_rule(q);
+
+    return stored != NULL &&
+           strcmp(stored->directory, q->terms->directory) != 0;
+}
+
+/* A stored rule updates the main copy where it lies. So a main copy here would
+ * be missing from that rule's own directory. */
+bool rule_target_is_secondary(const struct rule_request *q,
+                              const struct listing *l,
+                              const struct index_row *copy)
+{
+    struct index *x = q->terms->core->index;
+    const struct index_row *other = index_wanted(x, q->hash);
+
+    if (copy != NULL) {
+        return copy->role == INDEX_FURTHER;
+    }
+    if (rule_target_has_rule_elsewhere(q) && !q->refill.was_main) {
+        return true;
+    }
+    other = other != NULL ? other : index_main(x, l, INDEX_ANY_KIND);
+    return other != NULL &&
+           (other->is_original || !other->is_away || other->is_unmounted);
+}
+
+bool local_copies_is_job_copy(const struct rule_terms *terms,
+                              const struct index_row *row)
+{
+    const struct job_copy copy = {terms->key, row->by, row->directory,
+                                  row->file_name};
+
+    if (!terms->traits->is_standing || row->is_original ||
+        strcmp(row->directory, terms->directory) == 0) {
+        return false;
+    }
+    return job_mark_is_for_other(profile_db(terms->core->profile), copy,
+                                 terms->directory);
+}
+
+bool local_copies_lies_elsewhere(const struct index_row *row,
+                                 const char *directory)
+{
+    return !row->is_original &&
+           (row->is_directory ? strcmp(row->directory, directory) != 0
+                              : !mounts_is_below(row->directory, directory));
+}

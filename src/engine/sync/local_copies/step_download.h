@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: MIT */
+/* step_download: starts the download of a rule's request, and records how it
+ * has ended. Its public functions are declared in local_copies.h. */
+#ifndef P2P_ENGINE_STEP_DOWNLOAD_H
+#define P2P_ENGINE_STEP_DOWNLOAD_H
+
+struct rule_turn;
+
+void step_download_begin(const struct rule_turn *turn);
+
+#endif /* P2P_ENGINE_STEP_DOWNLOAD_H */

@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: MIT */
+/* step_rule: the life of a rule's request. It gathers the facts, asks
+ * plan_rule(), takes that step, and repeats until the request waits or ends. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/selection/selection.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/plan_rule.h"
+#include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/rule_facts.h"
+#include "engine/sync/local_copies/rule_request.h"
+#include "engine/sync/local_copies/rule_selection.h"
+#include "engine/sync/local_copies/rule_state.h"
+#include "engine/sync/local_copies/rule_target.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/local_copies/step_download.h"
+#include "engine/sync/local_copies/step_take_over.h"
+#include "engine/sync/local_copies/step_vanished.h"
+#include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_look.h"
+#include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/placement/removed_items.h"
+#include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    STEPS_MAX = 16, /* in one turn; a plan needs fewer */
+    ROOM_MS = 5000, /* for ALARM_ROOM */
+};
+
+void local_copies_open_request(struct rule_terms *terms, struct rule_request *q,
+                               const char *by, const char *name)
+{
+    char *key = mem_printf("%s%s", by, name);
+
+    q->terms = terms;
+    snprintf(q->by, sizeof q->by, "%s", by);
+    q->name = name;
+    map_put_text(terms->requests, key, q);
+    free(key);
+}
+
+void local_copies_close_request(struct rule_request *q)
+{
+    char *key = mem_printf("%s%s", q->by, q->name);
+
+    rule_state_cancel_download(q);
+    step_vanished_abandon(q);
+    local_copies_clean(q);
+    map_remove_text(q->terms->requests, key);
+    free(key);
+    selection_clear(&q->promise);
+    free(q->why);
+    free(q->move.directory);
+    free(q->move.name);
+}
+
+/* ---- Steps -------------------------------------------------------------- */
+
+/* The check's findings change the row. This only lets more checks begin. */
+static void on_looked(void *core, enum path_verdict verdict, const char *why)
+{
+    struct core *c = core;
+    const struct rule_terms *terms;
+
+    (void)verdict;
+    (void)why;
+    if (!c->is_stopping &&
+        (terms = TAILQ_FIRST(&c->local_copies->rules)) != NULL) {
+        timer_start(terms->wake, 0);
+    }
+}
+
+size_t local_copies_count_looks(struct core *c)
+{
+    return path_look_count(c, on_looked) + path_monitor_is_judging(c);
+}
+
+static void check_path(const struct rule_turn *turn)
+{
+    struct core *c = turn->request->terms->core;
+
+    turn->request->needs_look = false;
+    if (turn->copy->state != INDEX_INCOMPLETE) {
+        path_look(c, turn->copy, on_looked, c);
+    }
+}
+
+/* Returns false if a worker reads the record first, which changes the row. */
+static bool open_copy(struct rule_turn *turn)
+{
+    struct rule_request *q = turn->request;
+
+    if (transfer_must_wait(q->terms->core, turn->copy)) {
+        q->obstacle = OBSTACLE_DOWNLOAD;
+        q->due_ms = 0;
+        return false;
+    }
+    turn->cannot_open = transfer_of(q->terms->core, turn->copy) == NULL;
+    return true;
+}
+
+void local_copies_refill(struct rule_request *q, struct index_row *row)
+{
+    struct core *c = q->terms->core;
+
+    if (q->terms->traits->is_standing) {
+        q->refill = (struct request_refill){
+            .copy = row->key, .serial = row->serial, .is_running = true};
+        removed_items_set(c, row->group_id, row->by, row->name, false);
+    } else {
+        q->refill.count++;
+        q->refill.was_main |= row->role == INDEX_MAIN;
+        selection_clear(&q->promise);
+    }
+    if (!q->terms->traits->is_standing && row->role == INDEX_MAIN) {
+        /* A stored rule must not take the gap for a new item of its own. */
+        removed_items_set(c, row->group_id, row->by, row->name,
+                          rule_target_has_rule_elsewhere(q));
+    }
+    local_copies_forget(c, row, 0);
+}
+
+/* ---- Waiting ------------------------------------------------------------ */
+
+/* The caller frees the result. */
+static char *describe_flaw(const struct rule_turn *turn, enum rule_flaw flaw)
+{
+    const struct rule_request *q = turn->request;
+    const struct index_row *copy = turn->copy;
+
+    switch (flaw) {
+    case FLAW_RECORD:
+        return mem_strdup(_("its record is damaged; share or download it "
+                            "again at the same path, or 'forget' it"));
+    case FLAW_FILES:
+        return transfer_missing_damage(copy->transfer);
+    case FLAW_OVERWRITTEN:
+        return mem_strdup(
+            _("most of its files were overwritten, or replaced by "
+              "unknown ones; 'verify --repair' downloads them again"));
+    case FLAW_FORBIDDEN:
+        return mem_strdup(transfer_reason(copy->transfer));
+    case FLAW_MISSING_ORIGINAL:
+        return place_missing_text(copy->directory, copy->file_name);
+    case FLAW_EMPTIED:
+        return mem_printf(
+            _("all files of %s/%s were deleted; 'get' restores them"),
+            copy->directory, copy->file_name);
+    case FLAW_NARROWED:
+        return transfer_promise_error(copy->transfer, q->promise,
+                                      q->terms->words);
+    case FLAW_LEAVES_OUT:
+        return rule_selection_describe_lack(q, copy);
+    case FLAW_UNSIGNED:
+        return mem_strdup(
+            _("its newest version is not signed by the member who shared it"));
+    case FLAW_NO_SEEDER:
+        return mem_strdup(_("nobody online has it"));
+    case FLAW_NONE:
+        break;
+    }
+    return NULL;
+}
+
+/* Returns the time of the next search or check, or 0. */
+static int64_t next_disk_work_ms(const struct rule_request *q)
+{
+    const int64_t recheck_ms = step_vanished_recheck_ms(q);
+
+    if (recheck_ms == INT64_MAX || recheck_ms <= rule_state_now_ms(q)) {
+        return q->move.search_ms;
+    }
+    return q->move.search_ms != 0 ? MIN(q->move.search_ms, recheck_ms)
+                                  : recheck_ms;
+}
+
+static int64_t alarm_ms(const struct rule_request *q,
+                        const struct rule_facts *f, enum rule_alarm alarm)
+{
+    switch (alarm) {
+    case ALARM_UNCHANGED:
+        return q->due_ms;
+    case ALARM_SOON:
+        return rule_state_now_ms(q);
+    case ALARM_DELAY:
+    case ALARM_TURN:
+        return q->since_ms + f->listed.delay_ms;
+    case ALARM_ROOM:
+        return rule_state_now_ms(q) + ROOM_MS;
+    case ALARM_DISK:
+        return next_disk_work_ms(q);
+    case ALARM_NONE:
+        break;
+    }
+    return 0;
+}
+
+static void await(const struct rule_turn *turn, const struct rule_facts *f,
+                  const struct rule_step *step)
+{
+    struct rule_request *q = turn->request;
+
+    q->obstacle = step->obstacle;
+    q->due_ms = alarm_ms(q, f, step->alarm);
+    q->awaits_turn = step->alarm == ALARM_TURN;
+    if (step->flaw != FLAW_NONE && step->alarm != ALARM_UNCHANGED) {
+        free(q->why);
+        q->why = describe_flaw(turn, step->flaw);
+    }
+}
+
+/* ---- The loop ----------------------------------------------------------- */
+
+/* Returns whether the next step is planned at once. */
+static bool take_step(struct rule_turn *turn, const struct rule_facts *f,
+                      const struct rule_step *step)
+{
+    struct rule_request *q = turn->request;
+
+    switch (step->kind) {
+    case RULE_OPEN:
+        return open_copy(turn);
+    case RULE_CHECK_PATH:
+        check_path(turn);
+        return true;
+    case RULE_CHECK_DIRECTORY:
+        step_vanished_check(q, turn->copy);
+        return true;
+    case RULE_SEARCH:
+        step_take_over_search(q, turn->copy);
+        return true;
+    case RULE_DEMOTE:
+        local_copies_demote(q->terms->core, turn->copy);
+        return true;
+    case RULE_DEMOTE_JOB_COPY:
+        local_copies_demote(q->terms->core, turn->job_copy);
+        return true;
+    case RULE_FORGET_LOST:
+        local_copies_refill(q, turn->copy);
+        return true;
+    case RULE_END_MOVE:
+        step_take_over_end(q, turn->copy);
+        return true;
+    case RULE_DOWNLOAD:
+        step_download_begin(turn);
+        return false;
+    case RULE_BACK_OFF:
+        rule_state_fail(q, q->why);
+        return false;
+    case RULE_WAIT:
+        await(turn, f, step);
+        return false;
+    default:
+        q->obstacle = OBSTACLE_NONE;
+        return false;
+    }
+}
+
+static void begin_version(struct rule_request *q, const uint8_t *hash)
+{
+    rule_state_cancel_download(q);
+    memcpy(q->hash, hash, INDEX_HASH);
+    q->obstacle = OBSTACLE_NONE;
+    q->cost = q->retry.failures = 0;
+    q->retry.resume_ms = 0;
+    q->is_skipped = false;
+}
+
+bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish)
+{
+    struct rule_turn turn = {
+        .request = q, .wish = wish, .listing = catalog_listing(wish->file)};
+    uint8_t hash[INDEX_HASH];
+
+    (void)hex_decode(wish->file->hash, hash, sizeof hash);
+    if (memcmp(hash, q->hash, sizeof hash) != 0) {
+        begin_version(q, hash);
+    }
+    q->is_declined = false;
+    if (q->is_skipped || q->download != NULL) {
+        return false;
+    }
+    for (int n = 0; n < STEPS_MAX; n++) {
+        struct rule_facts facts;
+        struct rule_step step;
+
+        rule_facts_gather(&turn, &facts);
+        step = plan_rule(&facts);
+        log_trace("decide", "following %s: %s", q->name,
+                  plan_rule_name(step.kind));
+        if (step.is_wanted) {
+            q->since_ms = rule_state_now_ms(q) - facts.waited_ms;
+        }
+        if (facts.traits->widens_selection) {
+            q->needs_selection = step.widens;
+        }
+        if (!take_step(&turn, &facts, &step)) {
+            return step.kind == RULE_FINISH;
+        }
+    }
+    local_copies_postpone(q);
+    return false;
+}
