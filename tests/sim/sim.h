@@ -571,6 +571,10 @@ void check_files_whole(void);
 void check_no_leftovers(unsigned place);
 void check_no_false_edits(const char *top);
 
+/* idleness.c: lets time pass, in which a stuck rule may hardly run. */
+void idleness_check(void);
+void idleness_note_probe(void);
+
 /* Is a file or directory of the user's in the way of a version's file? */
 bool place_is_obstructed(const char *top, unsigned version);
 

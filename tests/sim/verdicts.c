@@ -16,6 +16,7 @@ static bool was_found[PATH_DISK_ABSENT + 1];
 void wrap_path_probe_take(struct path_probe *p, struct profiledb *db)
 {
     real_path_probe_take(p, db);
+    idleness_note_probe();
     if (p->examines_directory || p->verdict == PATH_DISK_ABSENT) {
         sim_trace("  %s/%s: %s", p->directory, p->name,
                   path_verdict_word(p->verdict));

@@ -265,6 +265,12 @@ static void act_check_archive(const struct story_act *a)
     }
 }
 
+static void act_check_idle(const struct story_act *a)
+{
+    (void)a;
+    idleness_check();
+}
+
 static void act_trouble(const struct story_act *a)
 {
     static const enum trouble troubles[] = {
@@ -343,6 +349,7 @@ static const struct {
     [ACT_CHECK_CONTINUING] = {act_check_continuing, ENGINE | NO_LAB | NO_PLAIN},
     [ACT_CHECK_RECOVERY] = {act_check_recovery, ENGINE | NO_LAB},
     [ACT_CHECK_COPIES] = {act_check_copies, ENGINE | NO_LAB},
+    [ACT_CHECK_IDLE] = {act_check_idle, ENGINE | NO_LAB},
     [ACT_CHECK_LAB] = {act_check_lab, ENGINE | LAB},
     [ACT_CHECK_ARCHIVE] = {act_check_archive, LAB},
     [ACT_TROUBLE] = {act_trouble, LAB},

@@ -78,6 +78,7 @@ const struct form act_forms[] = {
     {ACT_CHECK_RECOVERY,
      "check recovery"},                 /* commands end, the rule catches up */
     {ACT_CHECK_COPIES, "check copies"}, /* get the newest version everywhere */
+    {ACT_CHECK_IDLE, "check idle"},     /* see idleness.c */
 
     /* Of the lab. Its model expects a check after each change. A trouble sets
      * the link's state, or says what the next acts do to the archive. */

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/core/state/limits.h"
 #include "engine/local/index/index.h"
@@ -148,6 +149,9 @@ static void on_piece(void *follows, const struct transfer *t, uint32_t piece)
     }
     note_download(all, w, t, piece);
     all->has_unsaved_time = true;
+    if (!timer_is_running(all->tick)) { /* the download moves again */
+        timer_start(all->soon, 0);
+    }
     if (follow_clock_receive(&w->clock, loop_now_ms(all->core->loop),
                              piece_of(transfer_manifest(t), piece).id)) {
         w->entry = RULE_ENTRY_NONE; /* its cause has ended */
@@ -213,7 +217,21 @@ static void note_change(struct follows *all, const struct follow_wait *w)
     }
 }
 
-static void advance_item(struct follow_item *i, int64_t now_ms)
+/* How long a running clock may go without an advance: until it is overdue, or a
+ * crash would lose too much of it. */
+static int64_t time_to_advance_ms(const struct follow_wait *w)
+{
+    const int64_t unsaved_ms = llabs(w->clock.waited_ms - w->stored_ms);
+    const int64_t store_ms = UNSAVED_MS - unsaved_ms % UNSAVED_MS;
+
+    if (follow_clock_is_overdue(&w->clock)) {
+        return store_ms;
+    }
+    return MIN(store_ms, STATUS_PATIENCE_MS - w->clock.waited_ms);
+}
+
+/* Returns when the item needs its next advance, or INT64_MAX. */
+static int64_t advance_item(struct follow_item *i, int64_t now_ms)
 {
     struct follows *all = i->rule->all;
     struct follow_wait *w = i->wait;
@@ -225,7 +243,7 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
 
     if (obstacle == OBSTACLE_NONE || obstacle == OBSTACLE_REMOVED) {
         follow_waits_end(&all->waits, w);
-        return;
+        return INT64_MAX;
     }
     if (is_intended || w->is_dismissed || is_paused_by_limit(i, row)) {
         mode = FOLLOW_CLOCK_STOPPED;
@@ -246,10 +264,13 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
     all->has_unsaved_time |=
         mode != FOLLOW_CLOCK_STOPPED && follow_waits_is_worth_storing(w);
     note_change(all, w);
+    return mode != FOLLOW_CLOCK_STOPPED ? now_ms + time_to_advance_ms(w)
+                                        : INT64_MAX;
 }
 
-static void advance_rule(struct follow_rule *r, int64_t now_ms)
+static int64_t advance_rule(struct follow_rule *r, int64_t now_ms)
 {
+    int64_t next_ms = INT64_MAX;
     struct follow_item *i;
     size_t cursor = 0;
 
@@ -260,9 +281,29 @@ static void advance_rule(struct follow_rule *r, int64_t now_ms)
         }
         /* The state of a dirty item is out of date. */
         if (!i->request.is_dirty) {
-            advance_item(i, now_ms);
+            const int64_t own_ms = advance_item(i, now_ms);
+
+            next_ms = MIN(next_ms, own_ms);
         }
     }
+    return next_ms;
+}
+
+static int64_t advance_all(struct follows *all)
+{
+    int64_t next_ms = INT64_MAX;
+    struct follow_rule *r;
+
+    all->advanced_ms = loop_now_ms(all->core->loop);
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
+            const int64_t own_ms = advance_rule(r, all->advanced_ms);
+
+            next_ms = MIN(next_ms, own_ms);
+        }
+    }
+    return next_ms;
 }
 
 /* Whether a rule may yet find the item of `w`, because it has not seen all of
@@ -306,37 +347,38 @@ static void store(struct follows *all)
     all->stored_ms = loop_now_ms(all->core->loop);
 }
 
-/* All waits share a row. Writing it for each item that arrives would make a
- * large first download quadratic, so a large row is written less often. */
-static bool is_store_due(const struct follows *all, int64_t now_ms)
+/* When to write the waits, or INT64_MAX. They share a row. Writing it for each
+ * item that arrives would make a large first download quadratic, so a large row
+ * is written less often. */
+static int64_t store_due_ms(const struct follows *all)
 {
-    const int64_t age_ms = now_ms - all->stored_ms;
     const size_t pause_s = map_count(all->waits.by_key) / STORED_PER_S;
 
     if (all->waits.is_outdated) {
-        return age_ms >= (int64_t)pause_s * 1000;
+        return all->stored_ms + (int64_t)pause_s * 1000;
     }
-    return all->has_unsaved_time && age_ms >= UNSAVED_MS;
+    return all->has_unsaved_time ? all->stored_ms + UNSAVED_MS : INT64_MAX;
 }
 
-void follow_timing_advance(struct follows *all)
+int64_t follow_timing_advance(struct follows *all)
 {
-    const int64_t now_ms = loop_now_ms(all->core->loop);
-    struct follow_rule *r;
+    int64_t next_ms;
 
     if (all->core->is_stopping) {
-        return; /* the rules have ended, but their waits must stay */
+        return INT64_MAX; /* the rules have ended, but their waits must stay */
     }
-    all->advanced_ms = now_ms;
-    TAILQ_FOREACH(r, &all->rules, link)
-    {
-        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
-            advance_rule(r, now_ms);
-        }
-    }
+    next_ms = advance_all(all);
     delete_unused(all);
-    if (is_store_due(all, now_ms)) {
+    if (store_due_ms(all) <= all->advanced_ms) {
         store(all);
+    }
+    return MIN(next_ms, store_due_ms(all));
+}
+
+void follow_timing_catch_up(struct follows *all)
+{
+    if (timer_is_running(all->alarm) && !timer_is_running(all->tick)) {
+        (void)advance_all(all);
     }
 }
 
@@ -358,7 +400,8 @@ void follow_timing_dismiss(struct follows *all, const char *id)
 {
     struct follow_rule *r;
 
-    follow_timing_advance(all); /* the cause may be newer than the last tick */
+    (void)follow_timing_advance(
+        all); /* the cause may be newer than the last tick */
     TAILQ_FOREACH(r, &all->rules, link)
     {
         for (enum rule_entry entry = 1; entry <= RULE_ENTRY_LAST; entry++) {
@@ -371,7 +414,7 @@ void follow_timing_dismiss(struct follows *all, const char *id)
             free(own);
         }
     }
-    follow_timing_advance(all);
+    (void)follow_timing_advance(all);
     if (all->waits.is_outdated) { /* a command's result does not wait */
         store(all);
     }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
@@ -608,48 +609,86 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
     return !r->is_listed || r->terms.goal > 0;
 }
 
+/* Returns when the rule must run again if nothing happens, as follow_run_due()
+ * does. The rule may have ended. */
+static int64_t run_rule(struct follow_rule *r, const struct group *g,
+                        bool is_tick)
+{
+    const int64_t now_ms = follow_rule_now_ms(r);
+    const bool awaits_list = keep_list(r, g);
+    int64_t next_ms = now_ms;
+
+    follow_run_changes(r);
+    if (is_tick || r->is_fresh) {
+        next_ms = follow_run_due(r);
+    }
+    if (follow_rule_is_once(r)) {
+        if ((is_tick || map_count(r->terms.requests) == 0) &&
+            is_settled(r, now_ms)) {
+            settle(r);
+        }
+        return now_ms;
+    }
+    if (is_tick) {
+        tell_left(r);
+    }
+    if (awaits_list) {
+        return now_ms;
+    }
+    if (map_count(r->terms.requests) == 0) {
+        return INT64_MAX;
+    }
+    return is_tick ? next_ms : now_ms;
+}
+
+/* Nothing runs between two retries, however long an item is stuck. */
+static void schedule_next(struct follows *all, int64_t next_ms, size_t items)
+{
+    const int64_t pause_ms = TICK_MS + (int64_t)(items / TICK_PER_MS);
+    const int64_t now_ms = loop_now_ms(all->core->loop);
+
+    if (next_ms == INT64_MAX) {
+        timer_stop(all->alarm);
+    } else if (next_ms - now_ms > pause_ms) {
+        timer_start(all->alarm, next_ms - now_ms);
+    } else if (!timer_is_running(all->tick)) {
+        timer_start(all->tick, pause_ms);
+    }
+}
+
 static void run_rules(struct follows *all, bool is_tick)
 {
+    const int64_t now_ms = loop_now_ms(all->core->loop);
     struct follow_rule *r, *next = TAILQ_FIRST(&all->rules);
+    int64_t next_ms = INT64_MAX;
     size_t items = 0;
-    bool is_waiting = false;
 
     while ((r = next) != NULL && all->has_seen_places) {
         const struct group *g = follow_rule_group(r);
+        int64_t own_ms = now_ms;
 
         next = TAILQ_NEXT(r, link);
         if (g == NULL && follow_rule_is_once(r) && r->accepted == NULL) {
             follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
-        if (g == NULL || filelist_must_wait(all->core->files, r->terms.group)) {
-            is_waiting |= g != NULL;
+        if (g == NULL) {
             continue;
         }
-        is_waiting |= keep_list(r, g);
-        follow_run_changes(r);
-        if (is_tick || r->is_fresh) {
-            follow_run_due(r);
+        if (!filelist_must_wait(all->core->files, r->terms.group)) {
+            items += map_count(r->terms.requests);
+            own_ms = run_rule(r, g, is_tick);
         }
-        items += map_count(r->terms.requests);
-        if (is_tick && !follow_rule_is_once(r)) {
-            tell_left(r);
-        } else if (follow_rule_is_once(r) &&
-                   (is_tick || map_count(r->terms.requests) == 0) &&
-                   is_settled(r, loop_now_ms(all->core->loop))) {
-            settle(r);
-        } else {
-            is_waiting |= follow_rule_is_once(r);
-        }
+        next_ms = MIN(next_ms, own_ms);
     }
     /* With many items, the tick is soon enough. */
-    if (is_tick || loop_now_ms(all->core->loop) - all->advanced_ms >=
-                       (int64_t)(items / TICK_PER_MS)) {
-        follow_timing_advance(all);
+    if (is_tick ||
+        now_ms - all->advanced_ms >= (int64_t)(items / TICK_PER_MS)) {
+        const int64_t clock_ms = follow_timing_advance(all);
+
+        next_ms = MIN(next_ms, clock_ms);
     }
     follow_answer_check(all);
-    if ((items > 0 || is_waiting) && !timer_is_running(all->tick)) {
-        timer_start(all->tick, TICK_MS + items / TICK_PER_MS);
-    }
+    schedule_next(all, next_ms, items);
 }
 
 static void on_soon(void *follows)
@@ -742,6 +781,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
     TAILQ_INIT(&all->rules);
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
+    all->alarm = timer_new(c->loop, on_tick, all);
     c->follows = all;
     index_observe(c->index, follow_run_on_row, all);
     index_observe_copies(c->index, follow_run_on_copy, all);
@@ -754,6 +794,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
 
 void follows_stop(struct core *c)
 {
+    follow_timing_catch_up(c->follows);
     while (!TAILQ_EMPTY(&c->follows->rules)) {
         follows_end_rule(TAILQ_FIRST(&c->follows->rules), P2P_ECANCELED,
                          _("p2ptui is stopping"));
@@ -772,6 +813,7 @@ void follows_close(struct core *c)
         follow_timing_close(all);
         timer_free(all->soon);
         timer_free(all->tick);
+        timer_free(all->alarm);
         free(all);
     }
 }

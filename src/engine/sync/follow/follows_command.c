@@ -3,6 +3,7 @@
  * for the rules. follows.c runs the rules that are made here. */
 #include "config.h"
 
+#include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follows.h"
@@ -764,6 +765,7 @@ void follows_note_command(struct core *c, const struct command *command)
     struct follow_rule *r;
     size_t cursor = 0;
 
+    follow_timing_catch_up(c->follows); /* the command may stop a clock */
     if (command->kind == COMMAND_LEAVE_GROUP ||
         command->kind == COMMAND_DELETE_GROUP) {
         TAILQ_FOREACH(r, &c->follows->rules, link)
