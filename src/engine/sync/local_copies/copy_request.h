@@ -39,10 +39,11 @@ struct rule_demand {
     void *owner;   /* the argument of `on_result` */
     uint64_t cost; /* reserved in the budget; the manifest corrects it */
     uint64_t replaced_size; /* of the copy that it updates */
-    bool has_place; /* `directory` is a copy's, and not the rule's own */
-    bool is_moved;  /* that copy takes over from one elsewhere */
-    bool may_adopt; /* --adopt applies to the item */
-    bool tallies;   /* its excluded files are yet to be added to `terms` */
+    bool has_place;      /* `directory` is a copy's, and not the rule's own */
+    bool is_moved;       /* that copy takes over from one elsewhere */
+    bool may_adopt;      /* --adopt applies to the item */
+    bool makes_job_copy; /* a new copy gets a mark (job_mark.h) */
+    bool tallies;        /* its excluded files are yet to be added to `terms` */
 };
 
 /* All pointers are borrowed. */

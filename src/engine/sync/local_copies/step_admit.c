@@ -27,7 +27,6 @@
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/request_store.h"
-#include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
@@ -176,8 +175,6 @@ static struct listed_files *list_files(const struct open_request *o)
     return listed_files_ref(terms->known);
 }
 
-/* A copy is no job copy if it only replaces one that a stored rule has been
- * updating. */
 static void note_new_copy(const struct open_request *o,
                           const struct admission_job *a)
 {
@@ -190,8 +187,7 @@ static void note_new_copy(const struct open_request *o,
                     _("%s from %s goes to %s/%s, since its name is taken"),
                     name, p->user, p->directory, p->file_name);
     }
-    if (o->target == TARGET_EXACT &&
-        rule_list_find_stored(o->all, terms, o->by, o->name) == NULL) {
+    if (o->rule.makes_job_copy) {
         const struct job_copy copy = {terms->key, o->by, p->directory,
                                       p->file_name};
 

@@ -18,6 +18,7 @@
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_selection.h"
 #include "engine/sync/local_copies/rule_state.h"
+#include "engine/sync/local_copies/rule_target.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/copy_describe.h"
@@ -85,6 +86,15 @@ static void on_result(void *request, struct request_result result)
 
 /* ---- Its beginning ------------------------------------------------------ */
 
+/* A copy is no job copy if it only replaces one that a stored rule has been
+ * updating. This is settled together with its role, so that a rule which is
+ * made later cannot claim the copy. */
+static bool makes_job_copy(const struct rule_request *q)
+{
+    return q->terms->traits->stays_in_directory && !q->is_secondary &&
+           rule_target_stored_rule(q) == NULL;
+}
+
 static struct rule_demand make_demand(const struct rule_turn *turn)
 {
     struct rule_request *q = turn->request;
@@ -101,6 +111,7 @@ static struct rule_demand make_demand(const struct rule_turn *turn)
         .has_place = turn->copy != NULL || q->move.directory != NULL,
         .is_moved = q->move.directory != NULL,
         .may_adopt = q->may_adopt,
+        .makes_job_copy = makes_job_copy(q),
         .tallies =
             terms->words != NULL || (may_be_hidden && !terms->takes_hidden)};
 }
