@@ -40,6 +40,7 @@
 #include "engine/peers/swarm/swarm_ops.h"
 #include "engine/peers/trunk/dialer.h"
 #include "engine/push.h"
+#include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
@@ -348,7 +349,7 @@ static void on_group_lost(struct core *c, const char *group)
 {
     weblinks_group_lost(c);
     status_note_group_lost(c, group);
-    follows_group_lost(c, group);
+    follow_end_group(c, group);
     local_copies_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);

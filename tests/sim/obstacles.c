@@ -9,7 +9,7 @@
 
 #include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/follow/follow_reason.h"
-#include "engine/sync/follow/follows_internal.h"
+#include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_why.h"
 #include "sim/story/play.h"

@@ -162,7 +162,7 @@ void follows_get_directory(struct core *c, const struct command *command,
 static struct open_request *hold_order(const char *name, enum obstacle cause)
 {
     struct open_request *o =
-        request_store_new(lab.core.local_copies, "club", name, lab.directory);
+        request_queue_new(lab.core.local_copies, "club", name, lab.directory);
 
     assert_true(request_store_hold(o, cause, "why"));
     return o;

@@ -29,7 +29,7 @@ static void on_result(void *code, struct request_result result)
 static void on_admitted(struct open_request *o, const struct group *ready)
 {
     (void)ready;
-    request_store_answer_rule(o, (struct request_result){0});
+    request_queue_answer_rule(o, (struct request_result){0});
     request_store_drop(o);
 }
 
@@ -44,7 +44,7 @@ static int admit_over_obstacle(bool logs_out)
                                .group = group,
                                .directory = top};
     struct open_request *o =
-        request_store_new(lab.core.local_copies, group, l.name, top);
+        request_queue_new(lab.core.local_copies, group, l.name, top);
     int code = 1;
 
     request_store_bind(o, &l);

@@ -52,7 +52,7 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
 }
 
 /* Whether the partial copy gets all its files, because it was only a look or
- * the user has chosen that in the TUI. --once orders them itself. */
+ * the user has chosen that in the TUI. --once asks for them itself. */
 static bool gets_all(struct follow_rule *r, const struct command *command,
                      const struct catalog_file *f, const struct index_row *row)
 {

@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* The item's newest version in the catalog, or NULL. With `or_unchecked`,
- * versions whose signature has not been checked yet count too. */
 #include "config.h"
 
 #include "engine/sync/follow/follow_examine.h"
@@ -29,6 +27,8 @@
 #include "util/hex.h"
 #include "util/map.h"
 
+/* The item's newest version in the catalog, or NULL. With `or_unchecked`,
+ * versions whose signature has not been checked yet count too. */
 static const struct catalog_file *newest(const struct follow_item *i,
                                          bool or_unchecked)
 {

@@ -289,3 +289,11 @@ void follow_rule_load_all(struct follows *all)
     (void)profiledb_each(db, PROFILEDB_FOLLOWS, "rule ", strlen("rule "),
                          on_stored, all);
 }
+
+void follow_rule_show(const struct follow_rule *r)
+{
+    if (!r->all->core->is_stopping) {
+        core_touch_file(r->all->core, r->terms.group, NULL);
+        r->all->on_rules(r->all->core);
+    }
+}

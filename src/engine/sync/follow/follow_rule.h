@@ -53,7 +53,7 @@ struct follow_rule {
     bool has_finished;  /* an item has been dropped as up to date */
     bool is_listed;     /* the tracker has sent the file list */
     /* Whether an item waits for its time, and whether the counts of copies have
-     * just been refreshed. A volunteer orders only on fresh counts. */
+     * just been refreshed. A volunteer downloads only on fresh counts. */
     bool has_wanted, is_fresh;
     uint32_t entries; /* the roster's `count` at the last list request */
     /* When the last list request ended; the backoff between such requests; when
@@ -113,6 +113,9 @@ static inline bool follow_rule_is_confined(const struct follow_rule *r)
 {
     return r->terms.traits->stays_in_directory;
 }
+
+/* Tell the clients that the rule has been added, has changed or is ending. */
+void follow_rule_show(const struct follow_rule *r);
 
 /* The time of the rule's loop. */
 int64_t follow_rule_now_ms(const struct follow_rule *r);

@@ -49,9 +49,6 @@ void follows_wake(struct core *c);
 /* The user has dismissed the entry of `status` with this id. If it is a rule's,
  * the clocks of its items stop. */
 void follows_dismiss(struct core *c, const char *id);
-/* The user is no longer in `group`. Its rules are deleted if the user left or
- * deleted the group, and otherwise stay, inactive. */
-void follows_group_lost(struct core *c, const char *group);
 
 /* Whether there is a stored rule in any of the user's groups. */
 bool follows_has_any(const struct core *c);

@@ -3,6 +3,8 @@
  * for the rules. follows.c runs the rules that are made here. */
 #include "config.h"
 
+#include "engine/sync/follow/follow_end.h"
+#include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/served_subtree.h"
@@ -33,7 +35,7 @@
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/follow/follows_internal.h"
+#include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
@@ -294,12 +296,12 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     }
     if (follow_rule_is_once(r)) {
         copywatch_distrust();
-        task_own(c, r->request, follows_cancel, r);
-        follows_look(c, r, (struct rule_look){.begins = true});
+        task_own(c, r->request, follow_end_cancel, r);
+        follow_listing_check(c, r, (struct rule_look){.begins = true});
         return;
     }
     if (before != NULL) {
-        follows_end_rule(before, 0, NULL);
+        follow_end_rule(before, 0, NULL);
     }
     if (p->losses != NULL) {
         follow_lost_forget(r, p->losses);
@@ -311,11 +313,11 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     follow_rule_store(r);
     commit_wait_require(c, command->request);
     follow_answer_expect(r, command);
-    follows_show(r);
+    follow_rule_show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);
     }
-    follows_look(
+    follow_listing_check(
         c, r, (struct rule_look){.request = command->request, .begins = true});
 }
 
@@ -484,7 +486,7 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
     }
     if (own != NULL && (command->options & COMMAND_OPTION_ONCE) == 0) {
         follow_rule_delete(own);
-        follows_end_rule(own, 0, NULL);
+        follow_end_rule(own, 0, NULL);
     }
     command->options &= ~COMMAND_OPTION_CONTINUE;
     ask_first_list(p);
@@ -676,7 +678,7 @@ void follows_unfollow(struct core *c, const struct command *command)
         next = TAILQ_NEXT(r, link);
         if (is_meant(r, command)) {
             follow_rule_delete(r);
-            follows_end_rule(r, 0, NULL);
+            follow_end_rule(r, 0, NULL);
             count++;
         }
     }
@@ -698,8 +700,8 @@ static void list_rules(void *arg, int code, const char *text,
     (void)text;
     (void)k;
     if (task_resume(r, 0, NULL)) {
-        follows_look(r->core, NULL,
-                     (struct rule_look){.request = r->command->request});
+        follow_listing_check(
+            r->core, NULL, (struct rule_look){.request = r->command->request});
         task_free(r);
     }
 }
@@ -719,7 +721,8 @@ void follows_list(struct core *c, const struct command *command)
             return;
         }
     }
-    follows_look(c, NULL, (struct rule_look){.request = command->request});
+    follow_listing_check(c, NULL,
+                         (struct rule_look){.request = command->request});
 }
 
 static void note_removal(struct core *c, const struct index_row *row)

@@ -160,7 +160,7 @@ bool hidden_consent_refuse(struct open_request *o, const struct manifest *m,
               "it: get GROUP FILE DIRECTORY/"),
             o->name, names);
     if (o->request == 0) {
-        request_store_answer_rule(
+        request_queue_answer_rule(
             o, (struct request_result){.code = P2P_ECANCELED,
                                        .needs_consent = true});
         request_attempt_refuse(o);

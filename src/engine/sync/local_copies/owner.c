@@ -137,7 +137,7 @@ void local_copies_stop(struct core *c)
 
     schedule_tell(all);
     while ((o = TAILQ_FIRST(&all->lists[REQUESTS_STARTING])) != NULL) {
-        request_store_make_ready(o);
+        request_queue_make_ready(o);
     }
 }
 
@@ -157,7 +157,7 @@ void local_copies_close(struct core *c)
 
         while ((o = next) != NULL) {
             next = TAILQ_NEXT(o, link);
-            request_store_free(o);
+            request_queue_free(o);
         }
     }
     if (all->active != NULL) {

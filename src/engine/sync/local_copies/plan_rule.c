@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Time for the tracker to count the author of a new item as a seeder. */
 #include "config.h"
 
 #include "engine/sync/local_copies/plan_rule.h"
@@ -7,6 +6,7 @@
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/obstacle/obstacle.h"
 
+/* Time for the tracker to count the author of a new item as a seeder. */
 enum { COUNTED_MS = 5000 };
 
 /* Each rule below fills in `step`. Those that return a bool return whether they

@@ -39,7 +39,7 @@ struct open_request *request_attempt_resume(struct request_attempt *a)
 
     a->is_busy = a->asks_tracker = false;
     if (o == NULL) {
-        request_store_free_attempt(a);
+        request_queue_free_attempt(a);
     } else {
         timer_start(o->all->soon, 0);
     }
@@ -89,7 +89,7 @@ void request_attempt_refuse(struct open_request *o)
         bool stays = o->traits->reports_itself &&
                      (e.code != P2P_ENOENT || o->by == NULL);
 
-        request_store_tally(o, e.code, e.text);
+        request_queue_tally(o, e.code, e.text);
         if (stays && request_store_hold(o, OBSTACLE_FAILED, e.text)) {
             return;
         }
@@ -99,7 +99,7 @@ void request_attempt_refuse(struct open_request *o)
 
 static char *kept_text(const struct open_request *o, const char *why)
 {
-    const struct index_row *row = request_store_row(o);
+    const struct index_row *row = request_queue_row(o);
     char *place = indexrow_place_word(row);
     char *text =
         row->role == INDEX_MAIN
@@ -122,7 +122,7 @@ void request_attempt_defer(struct open_request *o, enum obstacle cause)
 
     if (!request_store_hold(o, cause, NULL)) {
         if (o->request == 0) {
-            request_store_tally(o, e.code, e.text);
+            request_queue_tally(o, e.code, e.text);
         }
         request_attempt_release(o, e.code, e.text);
         request_store_drop(o);
@@ -170,9 +170,9 @@ void request_attempt_fail(struct open_request *o, int code, const char *text)
     request_attempt_give_up(o);
 }
 
-static void cancel(void *order)
+static void cancel(void *request)
 {
-    struct open_request *o = order;
+    struct open_request *o = request;
     struct core *c = o->all->core;
     bool is_kept = request_attempt_has_group(o) && request_store_keep(o, NULL);
     struct event *e = event_new(EVENT_REPLY);
@@ -203,9 +203,9 @@ void request_attempt_hand_over(struct open_request *o)
 {
     task_disown(o->all->core, o->request, o);
     request_store_hide(o);
-    request_store_move(o, REQUESTS_RUNNING);
+    request_queue_move(o, REQUESTS_RUNNING);
     o->wait.cause = OBSTACLE_NONE;
-    o->attempt->has = PENDING_HAS_TRANSFER;
+    o->attempt->stage = ATTEMPT_HANDED_OVER;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
 }
 
@@ -216,7 +216,7 @@ struct index_row *request_attempt_held(const struct open_request *o)
 
 void request_attempt_begin(struct open_request *o)
 {
-    request_store_move(o, REQUESTS_STARTING);
+    request_queue_move(o, REQUESTS_STARTING);
     o->attempt = mem_calloc(1, sizeof *o->attempt);
     o->attempt->owner = o;
     o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
@@ -235,7 +235,7 @@ bool request_attempt_takes_next(const struct open_request *o)
 
 void request_attempt_await_next(struct open_request *o)
 {
-    request_store_move(o, REQUESTS_HELD); /* that ends its attempt */
+    request_queue_move(o, REQUESTS_HELD); /* that ends its attempt */
     request_attempt_begin(o);
-    o->attempt->has = PENDING_HAS_REPLACED_VERSION;
+    o->attempt->stage = ATTEMPT_AWAITING_NEXT;
 }

@@ -84,7 +84,7 @@ struct index_row *local_copies_find_pending(struct core *c,
 
 /* ---- Changes ------------------------------------------------------------ */
 
-static void pause_order(struct open_request *o, const struct command *command)
+static void pause_pending(struct open_request *o, const struct command *command)
 {
     (void)command;
     if (o->list != REQUESTS_ASIDE) {
@@ -92,7 +92,8 @@ static void pause_order(struct open_request *o, const struct command *command)
     }
 }
 
-static void resume_order(struct open_request *o, const struct command *command)
+static void resume_pending(struct open_request *o,
+                           const struct command *command)
 {
     (void)command;
     if (o->list == REQUESTS_ASIDE) {
@@ -103,7 +104,7 @@ static void resume_order(struct open_request *o, const struct command *command)
 
 void local_copies_resume(const struct index_row *row)
 {
-    resume_order(request_queue_of(row), NULL);
+    resume_pending(request_queue_of(row), NULL);
 }
 
 static void set_sequential(struct open_request *o,
@@ -154,7 +155,7 @@ unsigned local_copies_clear_failed(struct core *c)
 
     while ((o = next) != NULL) {
         next = TAILQ_NEXT(o, link);
-        if (o->wait.cause == OBSTACLE_FAILED && request_store_row(o) != NULL) {
+        if (o->wait.cause == OBSTACLE_FAILED && request_queue_row(o) != NULL) {
             request_store_drop(o);
             count++;
         }
@@ -187,7 +188,7 @@ static uint32_t move_up(struct open_request *o, uint64_t place)
             TAILQ_REMOVE(&at->author->ready[at->list], at, author_link);
             TAILQ_INSERT_HEAD(&at->author->ready[at->list], at, author_link);
         }
-        if (request_store_row(at) != NULL) {
+        if (request_queue_row(at) != NULL) {
             (void)request_store_keep(at, NULL);
         }
     }
@@ -196,7 +197,7 @@ static uint32_t move_up(struct open_request *o, uint64_t place)
 
 /* The `queue` command. The first SCHEDULE_WINDOW_LARGE positions belong to
  * transfers, so a ready download that is moved there starts at once. */
-static void queue_order(struct open_request *o, const struct command *command)
+static void queue_pending(struct open_request *o, const struct command *command)
 {
     uint64_t place = (uint64_t)command->number;
     bool is_front = place <= SCHEDULE_WINDOW_LARGE;
@@ -232,14 +233,14 @@ static void reply_row(struct open_request *o, const struct command *command)
     struct rows rows;
 
     rows_init(&rows, ROWS_TRANSFERS);
-    transfer_row_fill(o->all->core, request_store_row(o), rows_add(&rows));
+    transfer_row_fill(o->all->core, request_queue_row(o), rows_add(&rows));
     core_reply_rows(o->all->core, command->request, &rows);
 }
 
 static void reply_why(struct open_request *o, const struct command *command)
 {
     const struct copy_description d =
-        copy_describe(o->all->core, request_store_row(o));
+        copy_describe(o->all->core, request_queue_row(o));
     struct rows fields;
 
     rows_init(&fields, ROWS_FIELDS);
@@ -265,7 +266,8 @@ static void reply_not_begun(struct open_request *o,
                _("its download has not begun; 'why' says what it waits for"));
 }
 
-static void remove_order(struct open_request *o, const struct command *command)
+static void remove_pending(struct open_request *o,
+                           const struct command *command)
 {
     struct core *c = o->all->core;
     char *name = spelling_shown(o->name);
@@ -283,13 +285,13 @@ static const struct {
     request_action *change; /* applies to all if no name is given */
     request_action *answer;
 } actions[COMMAND_KIND_COUNT] = {
-    [COMMAND_PAUSE] = {pause_order, reply_row},
-    [COMMAND_STOP_SHARE] = {pause_order, reply_row},
-    [COMMAND_RESUME] = {resume_order, reply_row},
+    [COMMAND_PAUSE] = {pause_pending, reply_row},
+    [COMMAND_STOP_SHARE] = {pause_pending, reply_row},
+    [COMMAND_RESUME] = {resume_pending, reply_row},
     [COMMAND_SEQUENTIAL] = {set_sequential, reply_row},
-    [COMMAND_REMOVE] = {NULL, remove_order},
-    [COMMAND_FORGET] = {NULL, remove_order},
-    [COMMAND_QUEUE] = {NULL, queue_order},
+    [COMMAND_REMOVE] = {NULL, remove_pending},
+    [COMMAND_FORGET] = {NULL, remove_pending},
+    [COMMAND_QUEUE] = {NULL, queue_pending},
     [COMMAND_WHY] = {NULL, reply_why},
     [COMMAND_PEERS] = {NULL, reply_no_peers},
     [COMMAND_PIECES] = {NULL, reply_not_begun},
@@ -309,8 +311,8 @@ static void change_all(struct local_copies *all, const struct command *command)
 
         while ((o = next) != NULL) {
             next = o != last ? TAILQ_NEXT(o, link) : NULL;
-            if (request_store_row(o) != NULL &&
-                request_store_row(o)->role == INDEX_MAIN) {
+            if (request_queue_row(o) != NULL &&
+                request_queue_row(o)->role == INDEX_MAIN) {
                 actions[command->kind].change(o, command);
             }
         }

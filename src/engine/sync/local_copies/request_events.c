@@ -28,7 +28,7 @@ void local_copies_cancel(struct open_request *o)
 {
     o->rule.terms->budget.is_counted = false;
     o->rule = (struct rule_demand){0};
-    if (request_store_row(o) != NULL) {
+    if (request_queue_row(o) != NULL) {
         request_store_drop(o);
     }
 }
@@ -51,7 +51,7 @@ void local_copies_retry(struct core *c)
 static void end(struct open_request *o, int code, const char *why)
 {
     if (o->request == 0) {
-        request_store_tally(o, code, why);
+        request_queue_tally(o, code, why);
     }
     request_attempt_release(o, code, why);
     request_store_drop(o);
@@ -80,8 +80,7 @@ void local_copies_end_requests(struct core *c, const uint8_t hash[32],
     }
     for (o = TAILQ_FIRST(&all->lists[REQUESTS_STARTING]); o != NULL; o = next) {
         next = TAILQ_NEXT(o, link);
-        if (o->attempt != NULL &&
-            o->attempt->has != PENDING_HAS_REPLACED_VERSION &&
+        if (o->attempt != NULL && o->attempt->stage != ATTEMPT_AWAITING_NEXT &&
             memcmp(o->hash, hash, INDEX_HASH) == 0) {
             withdraw(o, is_replaced);
         }

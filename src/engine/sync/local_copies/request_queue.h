@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* request_queue: the data structures of pending downloads, which older names
- * call "orders". Private to this folder. */
+/* request_queue: the open download requests, and the lists that hold them. */
 #ifndef P2P_ENGINE_REQUEST_QUEUE_H
 #define P2P_ENGINE_REQUEST_QUEUE_H
 
@@ -57,18 +56,18 @@ struct request_turn {
     size_t unreadable_count;
 };
 
+enum attempt_stage {
+    ATTEMPT_PLANNING,
+    ATTEMPT_HANDED_OVER,   /* to a transfer */
+    ATTEMPT_AWAITING_NEXT, /* its version was replaced */
+};
+
 /* The state that a download has only while it is starting or running. */
 struct request_attempt {
     struct open_request *owner; /* NULL: abandoned; freed by the callback */
     int64_t begun_ms;
     int64_t requested_ms; /* since when it waits for requested blocks, or 0 */
-    /* The stage: working towards a transfer (WISH), handed over to a transfer,
-     * or waiting for the successor of a replaced version. */
-    enum {
-        PENDING_HAS_WISH,
-        PENDING_HAS_TRANSFER,
-        PENDING_HAS_REPLACED_VERSION
-    } has;
+    enum attempt_stage stage;
     /* Continues it after the answer to a step. */
     void (*on_answer)(struct open_request *o, const struct group *ready);
     struct request_turn turn;
@@ -180,6 +179,39 @@ struct local_copies {
     int64_t tallied_ms;
     TAILQ_HEAD(, rule_terms) rules;
 };
+
+/* Creates a download of the item that the user calls `words`. It begins in
+ * REQUESTS_STARTING, and is not stored. `group` may be NULL. */
+struct open_request *request_queue_new(struct local_copies *all,
+                                       const char *group, const char *words,
+                                       const char *directory);
+/* The same for a stored one, whose caller fills in the rest. */
+struct open_request *request_queue_add(struct local_copies *all,
+                                       const char *name, const char *directory);
+
+/* Moves `o` to the end of `list`. That ends its attempt, unless the list is
+ * REQUESTS_STARTING or REQUESTS_RUNNING. */
+void request_queue_move(struct open_request *o, enum request_list list);
+/* Moves `o` to REQUESTS_SMALL or REQUESTS_LARGE, and clears its cause. */
+void request_queue_make_ready(struct open_request *o);
+
+/* Returns the index row that stands for `o` until its transfer begins, or
+ * NULL. */
+struct index_row *request_queue_row(const struct open_request *o);
+
+/* Gives the rule of `o` its result, unless it has none or has had it. */
+void request_queue_answer_rule(struct open_request *o,
+                               struct request_result result);
+
+/* Frees `o`, and tells an owner that still waits. It touches neither the index
+ * nor profile.db. */
+void request_queue_free(struct open_request *o);
+void request_queue_free_attempt(struct request_attempt *a);
+
+/* Records the result of a download that no command waits for: tells its
+ * rule, or else counts it for the next summary notice. `code` is 0 on
+ * success. */
+void request_queue_tally(struct open_request *o, int code, const char *why);
 
 /* The request that `row` stands for. NULL for a copy, and for NULL. */
 struct open_request *request_queue_of(const struct index_row *row);

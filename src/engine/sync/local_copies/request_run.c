@@ -245,7 +245,7 @@ static void await_successor(struct open_request *o)
     if (f != NULL && request_store_is_paused(o)) {
         request_store_set_paused(o, true);
     } else if (f != NULL) {
-        o->attempt->has = PENDING_HAS_WISH;
+        o->attempt->stage = ATTEMPT_PLANNING;
         ask_list(o);
     } else if (loop_now_ms(o->all->core->loop) - o->attempt->begun_ms >=
                SUCCESSOR_MS) {
@@ -279,14 +279,14 @@ void request_run_continue(struct open_request *o)
     if (o->attempt == NULL || o->attempt->is_busy) {
         return;
     }
-    switch (o->attempt->has) {
-    case PENDING_HAS_WISH:
+    switch (o->attempt->stage) {
+    case ATTEMPT_PLANNING:
         step_loop_run(o, NULL);
         break;
-    case PENDING_HAS_TRANSFER:
+    case ATTEMPT_HANDED_OVER:
         after_failure(o);
         break;
-    case PENDING_HAS_REPLACED_VERSION:
+    case ATTEMPT_AWAITING_NEXT:
         await_successor(o);
         break;
     }

@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* A pending download is stored in the table "orders", under the `copy` key of
- * its row. The value (pack.h) has: the STORED_ flags, the typed name if it is
- * unresolved, `only`, the message of a failure, the row as indexrow.c encodes
- * it, `anew_directory`, the filter, and the inherited filter if there is one.
- */
 #include "config.h"
 
 #include "engine/sync/local_copies/request_store.h"
@@ -11,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/sha256.h"
-#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
@@ -20,46 +13,26 @@
 #include "engine/local/index/dbrow.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
-#include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/selection/selection_internal.h"
-#include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/local_copies/copy_request.h"
-#include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/item_facts.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_record.h"
 #include "engine/sync/local_copies/request_source.h"
-#include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/obstacle/obstacle.h"
-#include "engine/sync/transfer/transfer_queue.h"
-#include "msgq/command.h"
 #include "msgq/event.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "trust/roster.h"
-#include "util/buf.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
-#include "wire/manifest.h"
-
-enum {
-    STORED_USUAL = 1,
-    STORED_FILE_NAME = 2,
-    STORED_NO_DISK = 4,
-    STORED_ADOPTS = 8,
-    STORED_ORIGINAL = 16,
-    STORED_HIDDEN = 32,
-    STORED_KEEP = 256,
-    STORED_NO_KEEP = 512,
-    STORED_FOR_LINK = 1024
-};
 
 static struct profiledb *db_of(const struct local_copies *all)
 {
@@ -71,165 +44,14 @@ static const char *or_empty(const char *text)
     return text != NULL ? text : "";
 }
 
-static char *copy_unless_empty(const char *text)
-{
-    return text[0] != '\0' ? mem_strdup(text) : NULL;
-}
-
-/* ---- In memory ---------------------------------------------------------- */
-
-static struct open_request *allocate(struct local_copies *all, const char *name,
-                                     const char *directory)
-{
-    struct open_request *o = mem_calloc(1, sizeof *o);
-
-    o->all = all;
-    o->traits = request_source_traits(SOURCE_GET);
-    o->name = mem_strdup(name);
-    o->destination = destination_get(&all->targets, directory);
-    o->list = REQUESTS_STARTING;
-    TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
-    return o;
-}
-
-struct open_request *request_store_new(struct local_copies *all,
-                                       const char *group, const char *words,
-                                       const char *directory)
-{
-    struct open_request *o = allocate(all, words, directory);
-    char *key = mem_printf("%s/%s", or_empty(group), words);
-
-    o->group = mem_strdup(group);
-    o->rank = ++all->last_rank;
-    sha256_digest(key, strlen(key), o->hash);
-    memset(o->hash, 0, INDEX_HASH / 2);
-    free(key);
-    return o;
-}
-
-void request_store_free_attempt(struct request_attempt *a)
-{
-    manifest_free(a->manifest);
-    free(a->words);
-    free(a->directory);
-    free(a->file_name);
-    free(a);
-}
-
-static void end_attempt(struct open_request *o)
-{
-    if (o->attempt != NULL && o->attempt->is_busy) {
-        o->attempt->owner = NULL;
-    } else if (o->attempt != NULL) {
-        request_store_free_attempt(o->attempt);
-    }
-    o->attempt = NULL;
-}
-
-static struct author_window *author_of(const struct open_request *o)
-{
-    struct author_window *a = map_get_text(o->all->authors, or_empty(o->by));
-
-    if (a == NULL) {
-        a = mem_calloc(1, sizeof *a);
-        TAILQ_INIT(&a->ready[REQUESTS_SMALL]);
-        TAILQ_INIT(&a->ready[REQUESTS_LARGE]);
-        a->window = ITEMWINDOW_MIN;
-        map_put_text(o->all->authors, or_empty(o->by), a);
-    }
-    return a;
-}
-
-static void leave_list(struct open_request *o)
-{
-    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
-    if (o->list < REQUESTS_STARTING) {
-        TAILQ_REMOVE(&o->author->ready[o->list], o, author_link);
-    }
-}
-
-void request_store_move(struct open_request *o, enum request_list list)
-{
-    leave_list(o);
-    o->list = list;
-    TAILQ_INSERT_TAIL(&o->all->lists[list], o, link);
-    if (list < REQUESTS_STARTING) {
-        o->author = author_of(o);
-        TAILQ_INSERT_TAIL(&o->author->ready[list], o, author_link);
-    }
-    if (list != REQUESTS_STARTING && list != REQUESTS_RUNNING) {
-        end_attempt(o);
-    }
-}
-
-void request_store_make_ready(struct open_request *o)
-{
-    const struct index_row *row = request_store_row(o);
-
-    request_store_move(o, o->size > TRANSFER_QUEUE_SMALL ? REQUESTS_LARGE
-                                                         : REQUESTS_SMALL);
-    if (o->wait.cause != OBSTACLE_NONE && row != NULL) {
-        index_changed(o->all->core->index, row);
-    }
-    o->wait.cause = OBSTACLE_NONE;
-    mem_set_string(&o->wait.detail, NULL);
-}
-
-void request_store_answer_rule(struct open_request *o,
-                               struct request_result result)
-{
-    const struct rule_demand rule = o->rule;
-
-    o->rule = (struct rule_demand){0};
-    if (rule.terms != NULL) {
-        /* A reservation that was not used is returned by the next count. */
-        rule.terms->budget.is_counted &=
-            result.code == 0 && !result.is_superseded;
-        result.cost = rule.cost;
-        rule.on_result(rule.owner, result);
-    }
-}
-
-void request_store_free(struct open_request *o)
-{
-    request_store_answer_rule(o,
-                              (struct request_result){.code = P2P_ECANCELED});
-    leave_list(o);
-    destination_unref(o->destination);
-    end_attempt(o);
-    free(o->group);
-    free(o->group_id);
-    free(o->by);
-    free(o->name);
-    free(o->file_name);
-    free(o->only);
-    selection_clear(&o->filter);
-    selection_clear(&o->inherited_filter);
-    selection_clear(&o->promise);
-    free(o->anew_directory);
-    free(o->wait.detail);
-    command_free(o->command);
-    free(o);
-}
-
 /* ---- Rows --------------------------------------------------------------- */
-
-struct index_row *request_store_row(const struct open_request *o)
-{
-    struct index_row *row = NULL;
-
-    do {
-        row = index_with_hash(o->all->core->index, o->hash, row);
-    } while (row != NULL && row->pending != &o->wait);
-    return row;
-}
 
 struct open_request *request_store_next(const struct local_copies *all,
                                         const uint8_t hash[INDEX_HASH],
                                         const struct open_request *after)
 {
     const struct index_row *row =
-        after != NULL ? request_store_row(after) : NULL;
+        after != NULL ? request_queue_row(after) : NULL;
 
     do {
         row = index_with_hash(all->core->index, hash, row);
@@ -239,14 +61,14 @@ struct open_request *request_store_next(const struct local_copies *all,
 
 bool request_store_is_paused(const struct open_request *o)
 {
-    const struct index_row *row = request_store_row(o);
+    const struct index_row *row = request_queue_row(o);
 
     return row != NULL && row->is_paused;
 }
 
 void request_store_hide(struct open_request *o)
 {
-    struct index_row *row = request_store_row(o);
+    struct index_row *row = request_queue_row(o);
 
     if (row != NULL) {
         index_remove(o->all->core->index, row);
@@ -328,38 +150,6 @@ static void show(struct open_request *o, struct index_row *row)
     o->row = row->key;
 }
 
-static void store(const struct open_request *o, const struct index_row *row)
-{
-    unsigned flags = (o->target == TARGET_ANYWHERE ? STORED_USUAL : 0) |
-                     (o->adopts ? STORED_ADOPTS : 0) |
-                     (o->traits->keeps_selection ? 0 : STORED_FOR_LINK) |
-                     (o->keep == KEEP_ON ? STORED_KEEP : 0) |
-                     (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
-                     (o->updates_original ? STORED_ORIGINAL : 0) |
-                     (o->takes_hidden ? STORED_HIDDEN : 0) |
-                     (o->file_name != NULL ? STORED_FILE_NAME : 0) |
-                     (o->wait.cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
-    size_t size;
-    uint8_t *encoded = indexrow_encode(row, &size);
-    struct buf value;
-
-    buf_init(&value, PACK_MAX);
-    pack_number(&value, flags);
-    pack_text(&value, o->by == NULL ? o->name : NULL);
-    pack_text(&value, o->only);
-    pack_text(&value, o->wait.cause == OBSTACLE_FAILED ? o->wait.detail : NULL);
-    pack_bytes(&value, encoded, size);
-    pack_text(&value, o->anew_directory);
-    selection_pack(&value, o->filter);
-    if (o->inherited_filter != NULL) {
-        selection_pack(&value, o->inherited_filter);
-    }
-    profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
-                  buf_head(&value), buf_length(&value));
-    buf_close(&value);
-    free(encoded);
-}
-
 /* Returns another pending download that has a row for the copy `key`, or
  * NULL. */
 static struct open_request *find_at(const struct open_request *o,
@@ -388,10 +178,10 @@ static void unstore(struct open_request *o)
 
 void request_store_drop(struct open_request *o)
 {
-    request_store_answer_rule(o,
+    request_queue_answer_rule(o,
                               (struct request_result){.code = P2P_ECANCELED});
     unstore(o);
-    request_store_free(o);
+    request_queue_free(o);
 }
 
 struct open_request *request_store_twin(const struct open_request *o)
@@ -508,12 +298,12 @@ static void replace_twin(struct open_request *o)
     }
     unstore(twin);
     if (twin->request == 0) {
-        request_store_answer_rule(
+        request_queue_answer_rule(
             twin, (struct request_result){.is_superseded = true});
-        request_store_free(twin);
+        request_queue_free(twin);
     } else if (twin->list == REQUESTS_ASIDE) {
         /* The twin has lost its row, so nobody could resume it. */
-        request_store_make_ready(twin);
+        request_queue_make_ready(twin);
         timer_start(o->all->soon, 0);
     }
 }
@@ -524,7 +314,7 @@ static void keep(struct open_request *o, struct index_row *row)
         unstore(o);
     }
     if (o->traits->is_stored) {
-        store(o, row);
+        request_record_write(o, row);
     }
     show(o, row);
 }
@@ -554,9 +344,9 @@ void request_store_set_paused(struct open_request *o, bool is_paused)
     row.is_paused = is_paused;
     if (is_paused) {
         o->wait.cause = OBSTACLE_NONE;
-        request_store_move(o, REQUESTS_ASIDE);
+        request_queue_move(o, REQUESTS_ASIDE);
     } else {
-        request_store_make_ready(o);
+        request_queue_make_ready(o);
     }
     keep(o, &row);
 }
@@ -564,11 +354,11 @@ void request_store_set_paused(struct open_request *o, bool is_paused)
 bool request_store_hold(struct open_request *o, enum obstacle cause,
                         const char *detail)
 {
-    const struct index_row *row = request_store_row(o);
+    const struct index_row *row = request_queue_row(o);
 
     o->wait.cause = cause;
     mem_set_string(&o->wait.detail, detail);
-    request_store_move(o, cause == OBSTACLE_FAILED ? REQUESTS_ASIDE
+    request_queue_move(o, cause == OBSTACLE_FAILED ? REQUESTS_ASIDE
                                                    : REQUESTS_HELD);
     if (row == NULL || o->list == REQUESTS_ASIDE || cause == OBSTACLE_AWAY) {
         return request_store_keep(o, NULL);
@@ -625,7 +415,7 @@ void request_store_note_copy(struct core *c, const struct index_row *copy)
         } else if (is_fulfilled) {
             request_store_hide(o); /* it finds the copy when it runs */
             if (o->list == REQUESTS_ASIDE && o->request != 0) {
-                request_store_make_ready(o); /* `resume` would need its row */
+                request_queue_make_ready(o); /* `resume` would need its row */
                 timer_start(o->all->soon, 0);
             }
             row = NULL;
@@ -635,91 +425,15 @@ void request_store_note_copy(struct core *c, const struct index_row *copy)
 
 /* ---- After a start ------------------------------------------------------ */
 
-struct stored_pending {
-    uint64_t flags;
-    /* Each may be NULL. */
-    const char *words, *only, *failure, *anew_directory, *filter, *inherited;
+static void on_stored(void *all, const struct profiledb_row *r)
+{
     struct index_row row;
-};
+    struct open_request *o = request_record_read(all, r, &row);
 
-static void restore(struct local_copies *all, struct stored_pending *s)
-{
-    struct index_row *row = &s->row;
-    struct open_request *o =
-        allocate(all, s->words != NULL ? s->words : row->name, row->directory);
-
-    memcpy(o->hash, row->hash, INDEX_HASH);
-    o->group = copy_unless_empty(row->group);
-    o->group_id = copy_unless_empty(row->group_id);
-    o->by = copy_unless_empty(row->by);
-    o->size = row->size;
-    o->serial = row->serial;
-    o->rank = row->rank;
-    o->target = (s->flags & STORED_USUAL) != 0 ? TARGET_ANYWHERE : TARGET_NAMED;
-    o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
-    if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
-        o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
-    }
-    o->traits = request_source_traits(
-        (s->flags & STORED_FOR_LINK) != 0 ? SOURCE_LINK : SOURCE_GET);
-    o->adopts = (s->flags & STORED_ADOPTS) != 0;
-    o->takes_hidden =
-        (s->flags & STORED_HIDDEN) != 0 || o->target == TARGET_NAMED;
-    o->is_pinned = row->wish == INDEX_THIS_VERSION;
-    o->is_sequential = row->is_sequential;
-    if ((s->flags & STORED_FILE_NAME) != 0) {
-        o->file_name = mem_strdup(row->file_name);
-    }
-    o->only = mem_strdup(s->only);
-    o->filter = selection_parse(s->filter);
-    o->inherited_filter = selection_parse(s->inherited);
-    o->anew_directory = mem_strdup(s->anew_directory);
-    o->wait.detail = mem_strdup(s->failure);
-    o->wait.cause = o->wait.detail != NULL ? OBSTACLE_FAILED : OBSTACLE_NONE;
-    if ((s->flags & STORED_NO_DISK) != 0 && o->wait.cause == OBSTACLE_NONE) {
-        o->wait.cause = OBSTACLE_AWAY;
-        o->destination->mount.code = P2P_ENOENT; /* until the check has run */
-        (void)destination_is_fresh(o->destination, 0);
-    }
-    all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
-    all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
-    show(o, row);
-}
-
-static bool read_order(struct local_copies *all, const struct profiledb_row *r)
-{
-    struct unpack u = {.at = r->value, .left = r->size};
-    struct stored_pending s = {.flags = unpack_number(&u)};
-    const uint8_t *encoded;
-    size_t size = 0;
-
-    s.words = unpack_text(&u);
-    s.only = unpack_text(&u);
-    s.failure = unpack_text(&u);
-    encoded = unpack_bytes(&u, &size);
-    s.anew_directory = unpack_text(&u);
-    s.filter = unpack_text(&u);
-    s.inherited = u.left > 0 ? unpack_text(&u) : NULL;
-    if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
-        !indexrow_decode(r->key, encoded, size, &s.row) ||
-        s.row.state != INDEX_INCOMPLETE) {
-        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
-                    _("A download that had not begun is lost: its record was "
-                      "damaged. Ask for the file again."));
-        return false;
-    }
-    if (index_get(all->core->index, s.row.hash) != NULL ||
-        index_find(all->core->index, &s.row.key) != NULL) {
-        return false; /* its transfer had already begun */
-    }
-    restore(all, &s);
-    return true;
-}
-
-static void on_stored(void *arg, const struct profiledb_row *r)
-{
-    if (!read_order(arg, r)) {
-        profiledb_delete(db_of(arg), PROFILEDB_ORDERS, r->key, r->key_size);
+    if (o != NULL) {
+        show(o, &row);
+    } else {
+        profiledb_delete(db_of(all), PROFILEDB_ORDERS, r->key, r->key_size);
     }
 }
 
@@ -735,11 +449,11 @@ static int compare_ranks(const void *left, const void *right)
 static void enter_list(struct open_request *o)
 {
     if (request_store_is_paused(o) || o->wait.cause == OBSTACLE_FAILED) {
-        request_store_move(o, REQUESTS_ASIDE);
+        request_queue_move(o, REQUESTS_ASIDE);
     } else if (o->wait.cause != OBSTACLE_NONE) {
-        request_store_move(o, REQUESTS_HELD);
+        request_queue_move(o, REQUESTS_HELD);
     } else {
-        request_store_make_ready(o);
+        request_queue_make_ready(o);
     }
 }
 
@@ -761,28 +475,4 @@ void request_store_load(struct local_copies *all)
         enter_list(sorted[i]);
     }
     free(sorted);
-}
-
-/* ---- As people see it --------------------------------------------------- */
-
-void request_store_tally(struct open_request *o, int code, const char *why)
-{
-    struct request_tally *y = code == 0 ? &o->all->done : &o->all->failed;
-
-    if (!o->traits->reports_itself) {
-        request_store_answer_rule(
-            o, (struct request_result){.code = code, .why = why});
-        return;
-    }
-    if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&
-        o->group != NULL) {
-        updatenews_end_download(o->all->core, o->group, o->name, why);
-    }
-    o->all->tallied_ms = loop_now_ms(o->all->core->loop);
-    if (y->count++ == 0) {
-        mem_set_string(&y->group, o->group);
-        mem_set_string(&y->name, o->name);
-        mem_set_string(&y->why, why);
-    }
-    timer_start(o->all->soon, 0);
 }

@@ -1,22 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* request_store: the lists that hold the pending downloads, and their rows in
- * the index and in profile.db. Private to this folder. A "twin" is another
- * pending download for the same copy. */
+/* request_store: gives a pending download its row in the index, and stores it
+ * in profile.db. A copy has one such row. A "twin" is another pending download
+ * for the same copy. */
 #ifndef P2P_ENGINE_REQUEST_STORE_H
 #define P2P_ENGINE_REQUEST_STORE_H
 
 #include "engine/sync/local_copies/request_queue.h"
-
-/* Creates a download of the item that the user calls `words`. It begins in
- * REQUESTS_STARTING, and is not stored. `group` may be NULL. */
-struct open_request *request_store_new(struct local_copies *all,
-                                       const char *group, const char *words,
-                                       const char *directory);
-/* Moves `o` to the end of `list`. That ends its attempt, unless the list is
- * REQUESTS_STARTING or REQUESTS_RUNNING. */
-void request_store_move(struct open_request *o, enum request_list list);
-/* Moves `o` to REQUESTS_SMALL or REQUESTS_LARGE, and clears its cause. */
-void request_store_make_ready(struct open_request *o);
 
 /* Sets the item and version of `o` to those of `l`. A stored download is stored
  * again, with a new row. Does nothing if the hash is unchanged. */
@@ -51,28 +40,12 @@ struct open_request *request_store_next(const struct local_copies *all,
                                         const uint8_t hash[INDEX_HASH],
                                         const struct open_request *after);
 
-/* Returns the index row that stands for `o` until its transfer begins, or
- * NULL. */
-struct index_row *request_store_row(const struct open_request *o);
-/* Removes that row from the index. The entry in profile.db stays. */
+/* Removes the row of `o` from the index. The entry in profile.db stays. */
 void request_store_hide(struct open_request *o);
-
-/* Gives the rule of `o` its result, unless it has none or has had it. */
-void request_store_answer_rule(struct open_request *o,
-                               struct request_result result);
 
 /* Cancels `o` for good: tells its rule, deletes its row and its entry in
  * profile.db, and frees it. */
 void request_store_drop(struct open_request *o);
-/* Frees `o`, and tells an owner that still waits. It touches neither the index
- * nor profile.db. */
-void request_store_free(struct open_request *o);
-void request_store_free_attempt(struct request_attempt *a);
-
-/* Records the result of a download that no command waits for: tells its
- * rule, or else counts it for the next summary notice. `code` is 0 on
- * success. */
-void request_store_tally(struct open_request *o, int code, const char *why);
 
 /* `copy` is about to enter the index.
  * Removes the rows of the pending downloads that it fulfils or makes obsolete,

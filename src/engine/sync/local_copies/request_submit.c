@@ -46,7 +46,7 @@ static struct open_request *make_request(struct core *c,
                                          const struct copy_request *w)
 {
     struct open_request *o =
-        request_store_new(c->local_copies, w->group, w->words, w->directory);
+        request_queue_new(c->local_copies, w->group, w->words, w->directory);
 
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
@@ -101,7 +101,7 @@ struct open_request *local_copies_enqueue(struct core *c,
 
     o->is_unlisted = f->is_nearby;
     request_store_bind(o, &l);
-    request_store_make_ready(o);
+    request_queue_make_ready(o);
     if (!request_store_keep(o, e) && e->code != 0) {
         request_store_drop(o);
         return NULL;

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Shortening can remove every separator from a served file's name. */
 #include "config.h"
 
 #include "engine/sync/local_copies/rule_target.h"
@@ -28,6 +27,7 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
+/* Shortening can remove every separator from a served file's name. */
 static bool may_be_served(const struct index_row *row)
 {
     const bool may_be_shortened = strchr(row->name, '~') != NULL &&

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Short, so that a retry gets a new snapshot. */
 #include "config.h"
 
 #include "engine/sync/local_copies/rule_terms.h"
@@ -12,6 +11,7 @@
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
 
+/* Short, so that a retry gets a new snapshot. */
 enum { KNOWN_MS = 1000 };
 
 const char *rule_terms_group_id(const struct rule_terms *terms)

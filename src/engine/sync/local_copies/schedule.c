@@ -160,7 +160,7 @@ static enum obstacle cause_of(struct open_request *o)
     char hex[2 * INDEX_HASH + 1];
     enum obstacle cause;
 
-    if (o->request != 0 || request_store_row(o) == NULL) {
+    if (o->request != 0 || request_queue_row(o) == NULL) {
         return OBSTACLE_NONE;
     }
     if (!request_attempt_has_group(o)) {
@@ -194,9 +194,9 @@ static void refresh(const struct open_request *o, struct map *asked)
     }
 }
 
-void schedule_on_retry(void *orders)
+void schedule_on_retry(void *copies)
 {
-    struct local_copies *all = orders;
+    struct local_copies *all = copies;
     struct open_request *o, *next = TAILQ_FIRST(&all->lists[REQUESTS_HELD]);
     struct map *asked;
 
@@ -210,12 +210,12 @@ void schedule_on_retry(void *orders)
 
         next = TAILQ_NEXT(o, link);
         if (cause == OBSTACLE_NONE) {
-            request_store_make_ready(o);
+            request_queue_make_ready(o);
             continue;
         }
         if (cause != o->wait.cause) {
             o->wait.cause = cause;
-            index_changed(all->core->index, request_store_row(o));
+            index_changed(all->core->index, request_queue_row(o));
         }
         refresh(o, asked);
     }
@@ -389,7 +389,7 @@ static void reconcile_starting(struct local_copies *all)
         left++;
     }
     for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
-        request_store_move(o, REQUESTS_STARTING);
+        request_queue_move(o, REQUESTS_STARTING);
         request_run_continue(o);
     }
 }
@@ -411,9 +411,9 @@ static void start_timers(struct local_copies *all, size_t active)
     }
 }
 
-void schedule_on_soon(void *orders)
+void schedule_on_soon(void *copies)
 {
-    struct local_copies *all = orders;
+    struct local_copies *all = copies;
     unsigned at_once = limits_at_once(all->core->limits);
     size_t active[REQUEST_WINDOWS];
 
@@ -514,9 +514,9 @@ void schedule_tell(struct local_copies *all)
     all->done.count = all->failed.count = 0;
 }
 
-void schedule_on_tick(void *orders)
+void schedule_on_tick(void *copies)
 {
-    struct local_copies *all = orders;
+    struct local_copies *all = copies;
     int64_t now = loop_now_ms(all->core->loop);
     size_t active[REQUEST_WINDOWS];
 

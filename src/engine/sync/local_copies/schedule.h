@@ -33,11 +33,11 @@ enum {
  * `soon` fills the windows and advances the starting downloads. `tick` also
  * looks for stalls, resizes the authors' windows and posts notices. `retry`
  * re-examines the held downloads. */
-void schedule_on_soon(void *orders);
-void schedule_on_tick(void *orders);
-void schedule_on_retry(void *orders);
+void schedule_on_soon(void *copies);
+void schedule_on_tick(void *copies);
+void schedule_on_retry(void *copies);
 
-/* Posts the summary notices for the results that request_store_tally()
+/* Posts the summary notices for the results that request_queue_tally()
  * counted. */
 void schedule_tell(struct local_copies *all);
 

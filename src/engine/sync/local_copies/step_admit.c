@@ -115,7 +115,7 @@ static void admission_free(struct admission_job *a)
 static void cancel(struct open_request *o, struct request_result result)
 {
     result.code = P2P_ECANCELED;
-    request_store_answer_rule(o, result);
+    request_queue_answer_rule(o, result);
     request_store_drop(o);
 }
 

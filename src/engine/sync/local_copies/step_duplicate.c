@@ -1,7 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Whether two rows are the same copy under two spellings of its directory.
- * Resolving symbolic links may block, so it is done only if a worker has
- * already seen both paths. */
 #include "config.h"
 
 #include "engine/sync/local_copies/step_duplicate.h"
@@ -16,6 +13,9 @@
 #include "engine/sync/local_copies/step_role.h"
 #include "engine/sync/transfer/transfer_view.h"
 
+/* Whether two rows are the same copy under two spellings of its directory.
+ * Resolving symbolic links may block, so it is done only if a worker has
+ * already seen both paths. */
 static bool is_duplicate(const struct index_row *a, const struct index_row *b)
 {
     return a != b && memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&

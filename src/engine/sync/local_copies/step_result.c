@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Puts the path of an updated copy into the command's answer, because the copy
- * may be in any directory, and a script sees no notices. */
 #include "config.h"
 
 #include "engine/sync/local_copies/step_result.h"
@@ -32,6 +30,8 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
+/* Puts the path of an updated copy into the command's answer, because the copy
+ * may be in any directory, and a script sees no notices. */
 static void say_where(const struct open_request *o)
 {
     char *name = spelling_shown(o->name);
@@ -118,12 +118,12 @@ static char *find_dropped(const struct open_request *o,
 static void take_back(struct open_request *o)
 {
     request_attempt_own(o);
-    request_store_move(o, REQUESTS_STARTING);
+    request_queue_move(o, REQUESTS_STARTING);
 }
 
 static void plan_again(struct open_request *o)
 {
-    o->attempt->has = PENDING_HAS_WISH;
+    o->attempt->stage = ATTEMPT_PLANNING;
     o->attempt->look = (struct path_finding){0};
     take_back(o);
 }
@@ -132,7 +132,7 @@ static void end(struct open_request *o, int code)
 {
     if (o->request == 0 && code == 0) {
         grow_window(o);
-        request_store_tally(o, 0, NULL);
+        request_queue_tally(o, 0, NULL);
     }
     request_store_drop(o);
 }
@@ -181,7 +181,7 @@ bool step_result_take(void *owner, const struct index_row *row, int code,
     struct open_request *o = owner;
 
     if (o->all->core->is_stopping) {
-        request_store_free(o); /* the next start checks whether it began */
+        request_queue_free(o); /* the next start checks whether it began */
         return false;
     }
     timer_start(o->all->soon, 0);

@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: MIT */
-/* Whether an `unpublish` command is running on this computer. The tracker's
- * notice of the withdrawal may arrive before its reply to that command. */
 #include "config.h"
 
 #include "engine/sync/local_copies/step_withdraw.h"
@@ -26,6 +24,8 @@
 #include "util/intl.h"
 #include "util/text.h"
 
+/* Whether an `unpublish` command is running on this computer. The tracker's
+ * notice of the withdrawal may arrive before its reply to that command. */
 static bool is_withdrawing(const struct core *c)
 {
     const struct task *t = NULL;
