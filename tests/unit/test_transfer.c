@@ -813,9 +813,6 @@ static struct transfer *start_transfer(struct item_record *r,
     struct index_row fields, *row;
 
     r->is_original = origin == FILEJOB_SHARE;
-    if (origin != FILEJOB_DISK) {
-        item_set_key(r);
-    }
     itemrow_of(r, &fields);
     row = index_put(f.core.index, &fields);
     transfer_adopt(&f.core, row, r, origin, NULL, request);
@@ -843,6 +840,7 @@ static void adopt(enum filejob_origin origin, bool complete, uint64_t request)
     r->file_name = mem_strdup("song");
     r->manifest = sample_single("song", PIECE * PIECES, PIECE);
     r->complete = complete;
+    item_set_key(r);
     if (origin == FILEJOB_DISK) {
         (void)item_save(profile_db(f.core.profile), r,
                         NULL); /* or it is there still */
@@ -1179,6 +1177,7 @@ static struct transfer *adopt_files(const char *name, bool complete,
     r->complete = complete;
     r->mode = ITEM_FOLLOW;
     (void)snprintf(r->listing.name, sizeof r->listing.name, "%s", name);
+    item_set_key(r);
     f.t = start_transfer(r, complete ? FILEJOB_SHARE : FILEJOB_DOWNLOAD, 0);
     return f.t;
 }

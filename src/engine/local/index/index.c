@@ -839,10 +839,13 @@ struct index_row *index_put(struct index *x, const struct index_row *row)
     return &n->row;
 }
 
-void index_update(struct index *x, const struct index_row *row)
+void index_update(struct index *x, struct index_row *row,
+                  const struct index_row *fields)
 {
-    assert(find(x, &row->key, code_of_hash(x, row->hash)) != NULL);
-    (void)index_put(x, row);
+    struct index_row next = *fields;
+
+    next.key = row->key;
+    (void)index_put(x, &next);
 }
 
 void index_set_key(struct index *x, struct index_row *row,

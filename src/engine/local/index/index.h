@@ -30,10 +30,13 @@ void index_free(struct index *x); /* NULL is allowed; observers are not told */
  * it is removed, and its strings until they change. Of the strings, only
  * `givers` and `left_out_summary` may be NULL. */
 struct index_row *index_put(struct index *x, const struct index_row *row);
-void index_update(struct index *x, const struct index_row *row); /* it exists */
 void index_remove(struct index *x, struct index_row *row);
 void index_set_key(struct index *x, struct index_row *row,
                    const struct index_key *key);
+
+/* Update `row` as index_put() would, but keep its key. */
+void index_update(struct index *x, struct index_row *row,
+                  const struct index_row *fields);
 
 /* Fill an empty index faster between these two calls. Meanwhile all rows that
  * are put must have different keys, and none may be looked up. */

@@ -50,6 +50,7 @@ static void on_outdated(struct core *c, struct index_row *row)
 static const struct transfer_events transfer_events = {
     .on_opened = step_open_opened,
     .on_failed = on_failed,
+    .on_key = step_row_set_key,
     .on_outdated = on_outdated,
     .on_removed = step_forget_removed};
 

@@ -19,6 +19,7 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/removal.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/step_row.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -143,8 +144,8 @@ static bool move_idle(struct core *c, struct index_row *row,
     moved.is_adopted = fresh.is_adopted;
     moved.is_shared = fresh.is_shared;
     moved.key = fresh.key;
-    index_set_key(c->index, row, &moved.key);
-    index_update(c->index, &moved);
+    step_row_set_key(c, row, &moved.key);
+    index_update(c->index, row, &moved);
     item_save_row(db, row);
     transfer_pool_set_away(c, row, false);
     if (becomes_original) { /* opening the transfer assigns the roles */
@@ -192,8 +193,8 @@ bool local_copies_move(struct core *c, struct index_row *row,
     moved.directory = r->directory;
     moved.file_name = r->file_name;
     moved.key = item_key(r);
-    index_set_key(c->index, row, &moved.key);
-    index_update(c->index, &moved);
+    step_row_set_key(c, row, &moved.key);
+    index_update(c->index, row, &moved);
     transfer_come_back(row->transfer);
     return true;
 }

@@ -26,6 +26,12 @@ struct index_row *step_row_add_stored(struct core *c,
     return index_put(c->index, row);
 }
 
+void step_row_set_key(struct core *c, struct index_row *row,
+                      const struct index_key *key)
+{
+    index_set_key(c->index, row, key);
+}
+
 void step_row_remove(struct core *c, struct index_row *row)
 {
     index_remove(c->index, row);

@@ -493,7 +493,7 @@ static void take_record(struct transfer *t, struct item_record *opened)
     r->is_sequential = own.is_sequential;
     r->is_withdrawn = own.is_withdrawn;
     r->listing = own.listing;
-    index_set_key(t->core->index, t->row, (struct index_key[]){item_key(r)});
+    transfer_tell_key(t, item_key(r));
     memcpy(r->publisher, own.publisher, sizeof r->publisher);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* transfer_events: what a transfer tells the owner of the copies
- * (local_copies.h). A transfer knows only its own copy. It adds and removes no
- * row, and chooses no role. */
+ * (local_copies.h). A transfer knows only its own copy. It adds or removes no
+ * row, and changes neither its key nor its role. */
 #ifndef P2P_ENGINE_TRANSFER_EVENTS_H
 #define P2P_ENGINE_TRANSFER_EVENTS_H
 
@@ -33,6 +33,9 @@ struct transfer_events {
     void (*on_opened)(struct core *c, const struct transfer_opening *opening);
     /* Its opening or its removal has failed, and the copy stays. */
     void (*on_failed)(struct core *c, struct index_row *row);
+    /* Its record has another version or author than its row. */
+    void (*on_key)(struct core *c, struct index_row *row,
+                   const struct index_key *key);
     /* Its download has stalled, and the version is no longer shared. */
     void (*on_outdated)(struct core *c, struct index_row *row);
     /* It is freed, and its record is gone. `was_update`: the version before it

@@ -162,7 +162,7 @@ static bool take_version(struct transfer *t, struct item_record *r)
         t, P2P_EBUSY, _("another disk is mounted at its path now; try again"));
     transfer_deactivate(t->core, t->row);
     index_set_offered(t->core->index, t->row, false);
-    index_set_key(t->core->index, t->row, &key);
+    transfer_tell_key(t, key);
     item_record_free(t->record);
     t->record = r;
     memcpy(t->hash, key.hash, sizeof t->hash);

@@ -127,7 +127,7 @@ void transfer_update_row(struct transfer *t)
     row.left_out_count = kept.left_out_count;
     row.litter = kept.litter;
     row.hidden = kept.hidden;
-    index_update(t->core->index, &row);
+    index_update(t->core->index, t->row, &row);
     free(kept.givers);
     free(kept.last_holder);
     free(kept.left_out_summary);
@@ -218,6 +218,13 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     core_stir(t->core);
 }
 
+void transfer_tell_key(struct transfer *t, struct index_key key)
+{
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_key(t->core, t->row, &key);
+    }
+}
+
 void transfer_tell_failed(struct transfer *t)
 {
     if (t->core->pool->events != NULL) {
@@ -249,7 +256,7 @@ static void follow_author(struct transfer *t)
     if (!index_key_equal(&row.key, &t->row->key) &&
         item_move(profile_db(t->core->profile), t->row->key, row.copy) == 0) {
         memcpy(t->record->copy, row.copy, sizeof row.copy);
-        index_set_key(t->core->index, t->row, &row.key);
+        transfer_tell_key(t, row.key);
     }
 }
 

@@ -235,7 +235,8 @@ void transfer_post_warning(const struct transfer *t, char *text, char *brief);
 /* The row becomes standby (index.h), and its swarm and its offer end. */
 void transfer_deactivate(struct core *c, struct index_row *row);
 
-/* Report `on_failed` of transfer_events.h. */
+/* Report `on_key` and `on_failed` of transfer_events.h. */
+void transfer_tell_key(struct transfer *t, struct index_key key);
 void transfer_tell_failed(struct transfer *t);
 
 /* Its wish or its state has changed: the reconciler takes the next steps. */
