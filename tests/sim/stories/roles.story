@@ -229,3 +229,18 @@ publish add b
 $ get carl/album other/
 expect other/album is v0
 $ info family carl/album --at other/album
+
+# The command counted only a namesake, although the original lacked files too.
+story once-fails-while-an-original-is-being-updated
+setup author no-ending
+publish add a
+$ get album home/
+$ share home/album
+$ follow family album --into home
+rest
+seeder off
+publish add large b
+rest
+expect copy home/album is original
+expect copy home/album is unfinished
+$ follow family --into home --once => fails "2 files are not up to date"

@@ -203,7 +203,10 @@ static enum obstacle judge_original(struct rule_planning *p,
     if (p->copy->is_away) {
         return flaw(p, FLAW_MISSING_ORIGINAL);
     }
-    return p->copy->is_newest ? OBSTACLE_NONE : OBSTACLE_ORIGINAL;
+    if (!p->copy->is_newest) {
+        return OBSTACLE_ORIGINAL;
+    }
+    return p->copy->is_incomplete ? OBSTACLE_DOWNLOAD : OBSTACLE_NONE;
 }
 
 /* A folder without any of its files cannot be opened, so it gets no others. */
