@@ -288,6 +288,7 @@ static const struct command_row *row_of(const struct command *command)
 
 static void run_respelled(struct core *c, const struct command *command)
 {
+    follows_note_command(c, command);
     if (has_trait(command, TRAIT_SWITCH) &&
         command_has(command, COMMAND_OPTION_ALL)) {
         limitcmd_switch(c, command, hostfiles_follow_pause);
@@ -298,7 +299,6 @@ static void run_respelled(struct core *c, const struct command *command)
     } else if (has_trait(command, TRAIT_UPLOADS)) {
         (void)limitcmd_warn_of_pause(c, command, SPEED_UP);
     }
-    follows_note_command(c, command);
     if (command->kind == COMMAND_STOP_SHARE) {
         itemcmd_note_stop(c, command);
     }

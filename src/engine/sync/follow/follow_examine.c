@@ -8,6 +8,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_accepted.h"
@@ -92,7 +93,7 @@ static uint32_t count_copies(const struct catalog_file *f)
 
 /* The rarest items come first. Among equally rare ones, each computer has a
  * different order. */
-static void volunteer(struct follow_item *i, struct rule_wish *wish)
+static void volunteer(struct follow_item *i, struct rule_inputs *inputs)
 {
     struct profile *p = i->rule->all->core->profile;
     const struct roster *roster = group_roster(follow_rule_group(i->rule));
@@ -100,13 +101,13 @@ static void volunteer(struct follow_item *i, struct rule_wish *wish)
     uint8_t hash[INDEX_HASH];
     uint64_t own;
 
-    (void)hex_decode(wish->file->hash, hash, sizeof hash);
+    (void)hex_decode(inputs->file->hash, hash, sizeof hash);
     own = dice(profile_computer(p), hash);
-    wish->delay_ms = follow_delay_ms(
+    inputs->delay_ms = follow_delay_ms(
         me != NULL ? (uint32_t)(me - roster->members) : 0, roster->member_count,
-        i->rule->terms.goal - wish->copies, dice("", hash), own);
-    i->urgency = (uint64_t)wish->copies << 48 | (uint64_t)wish->delay_ms << 16 |
-                 own >> 48;
+        i->rule->terms.goal - inputs->copies, dice("", hash), own);
+    i->urgency = (uint64_t)inputs->copies << 48 |
+                 (uint64_t)inputs->delay_ms << 16 | own >> 48;
 }
 
 /* ---- Examining ---------------------------------------------------------- */
@@ -138,18 +139,19 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
 {
     struct follow_rule *r = i->rule;
     const struct rule_request before = i->request;
-    struct rule_wish wish = {.file = f,
-                             .copies = count_copies(f),
-                             .has_turn = has_turn,
-                             .is_removed = follow_accepted_is_removed(i),
-                             .is_paused = follow_accepted_is_paused(i),
-                             .was_behind =
-                                 !follow_rule_is_once(r) && i->wait->is_stored};
+    struct rule_inputs inputs = {.file = f,
+                                 .copies = count_copies(f),
+                                 .has_turn = has_turn,
+                                 .is_removed = follow_accepted_is_removed(i),
+                                 .is_paused = follow_accepted_is_paused(i),
+                                 .was_behind = !follow_rule_is_once(r) &&
+                                               i->wait->is_stored};
 
-    if (wish.copies < r->terms.goal) {
-        volunteer(i, &wish);
+    if (inputs.copies < r->terms.goal &&
+        index_get_hex(r->all->core->index, f->hash) == NULL) {
+        volunteer(i, &inputs);
     }
-    if (local_copies_plan(&i->request, &wish) || is_given_up(i)) {
+    if (local_copies_plan(&i->request, &inputs) || is_given_up(i)) {
         finish(i);
         return;
     }

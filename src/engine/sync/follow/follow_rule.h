@@ -36,7 +36,7 @@ struct follow_rule {
     bool is_leaving; /* the user has asked to leave or delete its group */
     /* With --once, the request that is answered when the rule ends; or 0. */
     uint64_t request;
-    /* If a screen has made that request, else NULL; follows.c frees it. */
+    /* If a screen has made that request, else NULL; follow_end.c frees it. */
     struct follow_accepted *accepted;
     bool needs_stored_list; /* to show such files while the tracker is away */
 
@@ -98,7 +98,7 @@ void follow_rule_delete(const struct follow_rule *r);
 void follow_rule_load_all(struct follows *all);
 
 /* The rule's group, or NULL if the user is no longer a member or another user
- * is logged in. Updates `r->group` if the group's name has changed. */
+ * is logged in. Updates `terms.group` if the group's name has changed. */
 struct group *follow_rule_group(struct follow_rule *r);
 
 /* Whether a command waits for it, as with --once; and whether it has --into

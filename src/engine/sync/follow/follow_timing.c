@@ -27,6 +27,7 @@
 enum {
     UNSAVED_MS = 3600 * 1000,    /* most clock time that a crash may lose */
     HURRY_MS = 24 * 3600 * 1000, /* then the backlog is requested first */
+    CATCH_UP_MS = 10 * 1000,     /* most that a command or a stop may lose */
     STORED_PER_S = 100,          /* most waits that are written per second */
 };
 
@@ -250,13 +251,13 @@ static int64_t advance_item(struct follow_item *i, int64_t now_ms)
     } else if (obstacle == OBSTACLE_TURN) {
         mode = FOLLOW_CLOCK_QUEUED;
     }
-    follow_clock_advance(&w->clock, now_ms, mode,
-                         transfer_queue_piece_ms(all->core));
     if (is_intended) {
         set_entry(w, RULE_ENTRY_NONE);
     } else {
         choose_entry(w, obstacle);
     }
+    follow_clock_advance(&w->clock, now_ms, mode,
+                         transfer_queue_piece_ms(all->core));
     if (row != NULL && row->transfer != NULL) {
         note_download(all, w, row->transfer, BITFIELD_NONE);
         hurry_backlog(all, w, row->transfer);
@@ -264,8 +265,12 @@ static int64_t advance_item(struct follow_item *i, int64_t now_ms)
     all->has_unsaved_time |=
         mode != FOLLOW_CLOCK_STOPPED && follow_waits_is_worth_storing(w);
     note_change(all, w);
-    return mode != FOLLOW_CLOCK_STOPPED ? now_ms + time_to_advance_ms(w)
-                                        : INT64_MAX;
+    if (mode != FOLLOW_CLOCK_STOPPED) {
+        return now_ms + time_to_advance_ms(w);
+    }
+    /* A dismissal ends with its cause, which a swarm changes without an event.
+     */
+    return w->is_dismissed ? now_ms + UNSAVED_MS : INT64_MAX;
 }
 
 static int64_t advance_rule(struct follow_rule *r, int64_t now_ms)
@@ -377,7 +382,9 @@ int64_t follow_timing_advance(struct follows *all)
 
 void follow_timing_catch_up(struct follows *all)
 {
-    if (timer_is_running(all->alarm) && !timer_is_running(all->tick)) {
+    const int64_t age_ms = loop_now_ms(all->core->loop) - all->advanced_ms;
+
+    if (timer_is_running(all->alarm) && age_ms >= CATCH_UP_MS) {
         (void)advance_all(all);
     }
 }
@@ -400,8 +407,8 @@ void follow_timing_dismiss(struct follows *all, const char *id)
 {
     struct follow_rule *r;
 
-    (void)follow_timing_advance(
-        all); /* the cause may be newer than the last tick */
+    /* The cause may be newer than the last advance. */
+    (void)follow_timing_advance(all);
     TAILQ_FOREACH(r, &all->rules, link)
     {
         for (enum rule_entry entry = 1; entry <= RULE_ENTRY_LAST; entry++) {

@@ -98,7 +98,7 @@ bool local_copies_refuse_options(struct core *c, const struct command *command);
 
 /* ---- Rules -------------------------------------------------------------- */
 
-/* `terms` is borrowed in between. Cancel its requests before removing it. */
+/* `terms` is borrowed in between. Close its requests before removing it. */
 void local_copies_add_rule(struct core *c, struct rule_terms *terms);
 void local_copies_remove_rule(struct core *c, struct rule_terms *terms);
 
@@ -163,7 +163,8 @@ void local_copies_clean(struct rule_request *q);
 
 /* Take its steps until it waits. Returns true if the item needs nothing more.
  * Call it for a dirty request, and at its `due_ms`. */
-bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish);
+bool local_copies_plan(struct rule_request *q,
+                       const struct rule_inputs *inputs);
 
 /* The rule does not know the item's version yet, and looks again soon. */
 void local_copies_postpone(struct rule_request *q);

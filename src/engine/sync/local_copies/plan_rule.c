@@ -281,6 +281,7 @@ static enum obstacle judge_for_command(struct rule_planning *p,
 
 /* ---- Acting on the verdict ---------------------------------------------- */
 
+/* A version that its author has not signed has no holder that counts. */
 static void refuse_listing(struct rule_planning *p, enum rule_flaw kind)
 {
     p->step.flaw = kind;

@@ -71,60 +71,60 @@ static bool is_used(const struct local_copies *all, const struct index_row *row)
                                COPYLOCK_RECORD | COPYLOCK_MAIN);
 }
 
-static void find_job_copy(struct rule_turn *turn, struct rule_facts *f)
+static void find_job_copy(struct rule_pass *pass, struct rule_facts *f)
 {
-    const struct rule_terms *terms = turn->request->terms;
+    const struct rule_terms *terms = pass->request->terms;
     struct index_row *row =
-        index_main(terms->core->index, &turn->listing, INDEX_DOWNLOAD);
+        index_main(terms->core->index, &pass->listing, INDEX_DOWNLOAD);
 
     f->has_job_copy = row != NULL && local_copies_is_job_copy(terms, row);
     f->job_copy_is_used =
         f->has_job_copy && is_used(terms->core->local_copies, row);
-    turn->job_copy = f->has_job_copy ? row : NULL;
+    pass->job_copy = f->has_job_copy ? row : NULL;
 }
 
 /* While an original is behind, a finished copy of the newest version elsewhere
  * does not count. */
-static void find_main_copy(struct rule_turn *turn, struct index_row *same,
+static void find_main_copy(struct rule_pass *pass, struct index_row *same,
                            struct followed_copy *copy)
 {
-    const struct rule_terms *terms = turn->request->terms;
+    const struct rule_terms *terms = pass->request->terms;
     const bool is_behind = terms->updates_original &&
-                           original_behind(terms->core, &turn->listing) != NULL;
+                           original_behind(terms->core, &pass->listing) != NULL;
     const bool is_unfinished = same != NULL && same->state == INDEX_INCOMPLETE;
 
     copy->is_newest = same != NULL && same->pending == NULL &&
                       (!is_behind || (is_unfinished && !same->is_paused));
     copy->may_update = is_behind || (terms->updates_original &&
                                      copy->is_newest && is_unfinished);
-    turn->copy =
-        copy->is_newest ? same : local_copies_rule_copy(terms, &turn->listing);
+    pass->copy =
+        copy->is_newest ? same : local_copies_rule_copy(terms, &pass->listing);
 }
 
-static void find_own_copy(struct rule_turn *turn, const struct index_row *same,
+static void find_own_copy(struct rule_pass *pass, const struct index_row *same,
                           struct followed_copy *copy)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
     struct core *c = q->terms->core;
-    struct index_row *row = local_copies_rule_copy(q->terms, &turn->listing);
+    struct index_row *row = local_copies_rule_copy(q->terms, &pass->listing);
 
     copy->is_newest = row != NULL && row == same;
     copy->has_rival = row != NULL && index_get(c->index, q->hash) != NULL;
     if (q->terms->updates_original && row != NULL) {
         copy->may_update = copy->is_newest
                                ? row->state == INDEX_INCOMPLETE
-                               : row == original_behind(c, &turn->listing);
+                               : row == original_behind(c, &pass->listing);
     }
-    q->is_secondary = rule_target_is_secondary(q, &turn->listing, row);
-    turn->copy = row;
+    q->is_secondary = rule_target_is_secondary(q, &pass->listing, row);
+    pass->copy = row;
 }
 
 /* ---- The copy ----------------------------------------------------------- */
 
-static void describe_row(const struct rule_turn *turn,
+static void describe_row(const struct rule_pass *pass,
                          struct followed_copy *copy)
 {
-    const struct index_row *row = turn->copy;
+    const struct index_row *row = pass->copy;
     const struct transfer *t = row->transfer;
 
     copy->exists = true;
@@ -140,12 +140,12 @@ static void describe_row(const struct rule_turn *turn,
     copy->is_unmounted = row->is_unmounted;
     copy->is_forbidden = transfer_is_forbidden(t);
     copy->is_open = t != NULL;
-    copy->cannot_open = turn->cannot_open;
+    copy->cannot_open = pass->cannot_open;
     copy->is_opening = t != NULL && transfer_is_opening(t);
     copy->is_going = transfer_is_going(t);
     copy->is_promised = transfer_choice_is_promised(t);
     copy->is_elsewhere =
-        local_copies_lies_elsewhere(row, turn->request->terms->directory);
+        local_copies_lies_elsewhere(row, pass->request->terms->directory);
 }
 
 static bool is_lost_for_command(const struct rule_request *q,
@@ -170,14 +170,14 @@ static bool is_lost_for_command(const struct rule_request *q,
 
 /* A stored rule loses a copy only by local_copies_refill(). Forgetting an
  * unfinished update brings back the version before, which is lost too. */
-static void describe_loss(const struct rule_turn *turn, struct rule_facts *f)
+static void describe_loss(const struct rule_pass *pass, struct rule_facts *f)
 {
-    struct request_refill *refill = &turn->request->refill;
-    const struct index_row *row = turn->copy;
+    struct request_refill *refill = &pass->request->refill;
+    const struct index_row *row = pass->copy;
 
     if (f->traits->refills_directory) {
         f->copy.is_lost =
-            row != NULL && is_lost_for_command(turn->request, row);
+            row != NULL && is_lost_for_command(pass->request, row);
         f->has_forgotten = refill->count > 0;
         return;
     }
@@ -187,9 +187,9 @@ static void describe_loss(const struct rule_turn *turn, struct rule_facts *f)
     f->copy.is_lost = f->has_forgotten = refill->is_running;
 }
 
-static void describe_absence(const struct rule_turn *turn, struct rule_facts *f)
+static void describe_absence(const struct rule_pass *pass, struct rule_facts *f)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
 
     if (!f->traits->stays_in_directory) {
         step_take_over_load(q);
@@ -227,14 +227,14 @@ static enum rule_flaw find_damage(const struct index_row *row, bool is_checking)
 
 /* The user's own original is the watch's business, unless a job asks for it. An
  * older version is judged only after its update, unless it is away. */
-static void inspect(const struct rule_turn *turn, struct rule_facts *f)
+static void inspect(const struct rule_pass *pass, struct rule_facts *f)
 {
-    struct core *c = turn->request->terms->core;
-    const struct index_row *row = turn->copy;
+    struct core *c = pass->request->terms->core;
+    const struct index_row *row = pass->copy;
     const bool is_own = row->is_original && f->listed.is_own;
 
     if (f->copy.is_newest && (!is_own || f->traits->stays_in_directory)) {
-        f->needs_look = turn->request->needs_look;
+        f->needs_look = pass->request->needs_look;
         f->copy.is_checking =
             row->transfer != NULL &&
             transfer_state(row->transfer) == TRANSFER_CHECKING;
@@ -258,23 +258,23 @@ static void check_single_file(const struct rule_request *q, char *name)
 }
 
 /* For a copy of the newest version. */
-static void describe_selection(struct rule_turn *turn, struct rule_facts *f)
+static void describe_selection(struct rule_pass *pass, struct rule_facts *f)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
     const struct followed_copy *copy = &f->copy;
     const bool is_settled =
         !copy->is_checking && (!copy->is_incomplete || copy->flaw != FLAW_NONE);
 
     if (!copy->is_folder) {
-        check_single_file(q, turn->listing.name);
+        check_single_file(q, pass->listing.name);
     }
     if (!copy->is_folder || copy->is_original) {
         q->needs_selection = false;
     } else if (f->traits->widens_selection && copy->is_open && is_settled &&
                !copy->is_away) {
         word_check_add_item(q->terms->check,
-                            transfer_manifest(turn->copy->transfer));
-        f->selection = rule_selection_compare(q, turn->copy);
+                            transfer_manifest(pass->copy->transfer));
+        f->selection = rule_selection_compare(q, pass->copy);
     }
 }
 
@@ -299,60 +299,66 @@ static bool is_removed_here(const struct rule_terms *terms,
     return is;
 }
 
-static bool is_declined(const struct rule_turn *turn)
+static bool is_declined(const struct rule_pass *pass)
 {
-    const struct rule_terms *terms = turn->request->terms;
-    const struct listing *l = &turn->listing;
+    const struct rule_terms *terms = pass->request->terms;
+    const struct listing *l = &pass->listing;
 
-    if (turn->request->refill.count > 0 || terms->traits->refills_deleted) {
-        return turn->wish->is_removed;
+    if (pass->request->refill.count > 0 || terms->traits->refills_deleted) {
+        return pass->inputs->is_removed;
     }
     return terms->traits->stays_in_directory
                ? is_removed_here(terms, l)
                : removed_items_has(terms->core, l->group, l->by, l->name);
 }
 
-static void describe_listing(const struct rule_turn *turn, struct rule_facts *f)
+static void describe_listing(const struct rule_pass *pass, struct rule_facts *f)
 {
-    const struct rule_terms *terms = turn->request->terms;
-    const struct catalog_file *file = turn->wish->file;
-    const struct roster *roster =
-        group_roster(group_find(terms->core, terms->group));
+    const struct rule_terms *terms = pass->request->terms;
+    const struct catalog_file *file = pass->inputs->file;
+    const bool is_current = f->copy.is_newest && !f->copy.is_incomplete &&
+                            !f->selection.lacks_files &&
+                            !pass->request->needs_selection;
     struct listed_facts *listed = &f->listed;
+    const struct roster *roster;
 
-    listed->is_by_author = listing_is_by_author(&turn->listing, roster);
-    listed->has_author = roster_find(roster, turn->request->by) != NULL;
+    if (is_current) {
+        return; /* these facts concern a download, and a roster may be long */
+    }
+    roster = group_roster(group_find(terms->core, terms->group));
+    listed->is_by_author = listing_is_by_author(&pass->listing, roster);
+    listed->has_author = roster_find(roster, pass->request->by) != NULL;
     listed->has_seeder = file->seeders + file->near_seeders > 0;
     listed->goal = terms->goal;
-    listed->copies = turn->wish->copies;
-    listed->has_turn = turn->wish->has_turn;
+    listed->copies = pass->inputs->copies;
+    listed->has_turn = pass->inputs->has_turn;
     listed->delay_ms =
-        turn->copy == NULL && !f->has_move ? turn->wish->delay_ms : 0;
-    if (listed->is_own && !original_is_mine(terms->core, turn->copy)) {
+        pass->copy == NULL && !f->has_move ? pass->inputs->delay_ms : 0;
+    if (listed->is_own && !original_is_mine(terms->core, pass->copy)) {
         listed->delay_ms += OWN_MS;
     }
 }
 
 /* The cost of an update or a selection is known only from the manifest. */
-static void weigh(const struct rule_turn *turn, struct rule_facts *f)
+static void weigh(const struct rule_pass *pass, struct rule_facts *f)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
     struct rule_terms *terms = q->terms;
     const bool is_counted =
-        turn->copy != NULL &&
-        mounts_is_below(turn->copy->directory, terms->directory);
+        pass->copy != NULL &&
+        mounts_is_below(pass->copy->directory, terms->directory);
 
     if (terms->words == NULL && !is_counted) {
-        q->cost = turn->wish->file->size;
+        q->cost = pass->inputs->file->size;
     }
     f->cost = q->cost;
     f->room = local_copies_room_left(terms->core, terms,
                                      f->copy.is_newest ? 0 : q->cost);
 }
 
-static void describe_request(const struct rule_turn *turn, struct rule_facts *f)
+static void describe_request(const struct rule_pass *pass, struct rule_facts *f)
 {
-    const struct rule_request *q = turn->request;
+    const struct rule_request *q = pass->request;
     const int64_t now_ms = rule_state_now_ms(q);
 
     f->obstacle = q->obstacle;
@@ -360,14 +366,14 @@ static void describe_request(const struct rule_turn *turn, struct rule_facts *f)
         q->obstacle == OBSTACLE_IN_PROGRESS ? now_ms - q->since_ms : 0;
     f->is_retry_due = q->obstacle == OBSTACLE_FAILED && q->due_ms <= now_ms;
     f->needs_selection = q->needs_selection && !f->traits->widens_selection;
-    f->was_behind = turn->wish->was_behind;
+    f->was_behind = pass->inputs->was_behind;
     f->copy.is_moving =
         (f->is_retry_due || f->copy.is_promised) && local_copies_is_moving(q);
 }
 
-void rule_facts_gather(struct rule_turn *turn, struct rule_facts *out)
+void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
     struct index_row *same = local_copies_rule_row(q);
 
     *out = (struct rule_facts){
@@ -375,27 +381,27 @@ void rule_facts_gather(struct rule_turn *turn, struct rule_facts *out)
         .is_pending = same != NULL && same->pending != NULL,
         .listed.is_own =
             text_equal(q->by, profile_user_id(q->terms->core->profile))};
-    find_job_copy(turn, out);
+    find_job_copy(pass, out);
     if (out->traits->stays_in_directory) {
-        find_own_copy(turn, same, &out->copy);
+        find_own_copy(pass, same, &out->copy);
     } else {
-        find_main_copy(turn, same, &out->copy);
+        find_main_copy(pass, same, &out->copy);
     }
-    if (turn->copy != NULL) {
-        describe_row(turn, &out->copy);
-        inspect(turn, out);
+    if (pass->copy != NULL) {
+        describe_row(pass, &out->copy);
+        inspect(pass, out);
     }
-    if (turn->copy != NULL && out->traits->widens_selection &&
+    if (pass->copy != NULL && out->traits->widens_selection &&
         q->promise == NULL) {
-        local_copies_note_selection(q, turn->copy);
+        local_copies_note_selection(q, pass->copy);
     }
     if (out->copy.is_newest) {
-        describe_selection(turn, out);
+        describe_selection(pass, out);
     }
-    describe_loss(turn, out);
-    describe_absence(turn, out);
-    describe_listing(turn, out);
-    weigh(turn, out);
-    describe_request(turn, out);
-    out->is_declined = q->is_declined = turn->copy == NULL && is_declined(turn);
+    describe_loss(pass, out);
+    describe_absence(pass, out);
+    describe_listing(pass, out);
+    weigh(pass, out);
+    describe_request(pass, out);
+    out->is_declined = q->is_declined = pass->copy == NULL && is_declined(pass);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* rule_facts: copies what plan_rule() needs into plain values. It also drops
- * what a request remembers about a state that has ended. */
+/* rule_facts: copies what plan_rule() needs into plain values. On the way it
+ * brings up to date what the request remembers about its copy and its cost. */
 #ifndef P2P_ENGINE_RULE_FACTS_H
 #define P2P_ENGINE_RULE_FACTS_H
 
@@ -11,18 +11,18 @@
 
 struct index_row;
 struct rule_request;
-struct rule_wish;
+struct rule_inputs;
 
 /* A request that is being planned, with what its consecutive steps share. */
-struct rule_turn {
+struct rule_pass {
     struct rule_request *request;
-    const struct rule_wish *wish;
-    struct listing listing; /* of `wish->file` */
+    const struct rule_inputs *inputs;
+    struct listing listing; /* of `inputs->file` */
     bool cannot_open;
     /* Set with the facts. Each may be NULL. */
     struct index_row *copy, *job_copy;
 };
 
-void rule_facts_gather(struct rule_turn *turn, struct rule_facts *out);
+void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out);
 
 #endif /* P2P_ENGINE_RULE_FACTS_H */

@@ -93,7 +93,7 @@ struct rule_request {
 };
 
 /* What only the rule knows when it has a request planned. */
-struct rule_wish {
+struct rule_inputs {
     const struct catalog_file *file; /* the item's newest version */
     /* For --copies: how many the group has, how long the item is left to the
      * other members, and whether the counts are fresh. */

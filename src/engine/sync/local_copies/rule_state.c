@@ -74,7 +74,7 @@ void local_copies_clean(struct rule_request *q)
 void local_copies_postpone(struct rule_request *q)
 {
     q->obstacle = OBSTACLE_IN_PROGRESS;
-    q->due_ms = rule_state_now_ms(q);
+    q->due_ms = rule_state_now_ms(q) + RULE_SOON_MS;
     q->awaits_turn = false;
 }
 

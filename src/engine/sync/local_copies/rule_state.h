@@ -10,6 +10,9 @@ struct index_row;
 struct local_copies;
 struct rule_request;
 
+/* A request that is due at once would keep the loop busy. */
+enum { RULE_SOON_MS = 100 };
+
 int64_t rule_state_now_ms(const struct rule_request *q);
 
 /* Its download has failed: schedule a retry, with exponential backoff. `why` is

@@ -104,7 +104,7 @@ bool rule_target_is_in_directory(const struct rule_terms *terms,
     return is;
 }
 
-/* One of that version is preferred. */
+/* A copy of the listed version is preferred. */
 static struct index_row *find_in_directory(const struct rule_terms *terms,
                                            const struct listing *l)
 {

@@ -95,20 +95,20 @@ static bool makes_job_copy(const struct rule_request *q)
            rule_target_stored_rule(q) == NULL;
 }
 
-static struct rule_demand make_demand(const struct rule_turn *turn)
+static struct rule_demand make_demand(const struct rule_pass *pass)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
     const struct rule_terms *terms = q->terms;
     const bool may_be_hidden =
-        turn->wish->file->is_directory || q->name[0] == '.';
+        pass->inputs->file->is_directory || q->name[0] == '.';
 
     return (struct rule_demand){
         .terms = q->terms,
         .on_result = on_result,
         .owner = q,
         .cost = q->cost,
-        .replaced_size = turn->copy != NULL ? turn->copy->chosen_size : 0,
-        .has_place = turn->copy != NULL || q->move.directory != NULL,
+        .replaced_size = pass->copy != NULL ? pass->copy->chosen_size : 0,
+        .has_place = pass->copy != NULL || q->move.directory != NULL,
         .is_moved = q->move.directory != NULL,
         .may_adopt = q->may_adopt,
         .makes_job_copy = makes_job_copy(q),
@@ -117,15 +117,15 @@ static struct rule_demand make_demand(const struct rule_turn *turn)
 }
 
 /* A copy that replaces another one gets its --keep. */
-static void choose_path(const struct rule_turn *turn, struct copy_request *w)
+static void choose_path(const struct rule_pass *pass, struct copy_request *w)
 {
-    const struct rule_request *q = turn->request;
+    const struct rule_request *q = pass->request;
     struct profiledb *db = profile_db(q->terms->core->profile);
 
     w->directory = q->terms->directory;
-    if (turn->copy != NULL) {
-        w->directory = turn->copy->directory;
-        w->file_name = turn->copy->file_name;
+    if (pass->copy != NULL) {
+        w->directory = pass->copy->directory;
+        w->file_name = pass->copy->file_name;
     } else if (q->move.directory != NULL) {
         w->directory = q->move.directory;
         w->file_name = q->move.name;
@@ -137,30 +137,30 @@ static void choose_path(const struct rule_turn *turn, struct copy_request *w)
 }
 
 /* The caller clears the result's `filter`. */
-static struct copy_request make_request(const struct rule_turn *turn)
+static struct copy_request make_request(const struct rule_pass *pass)
 {
-    const struct rule_request *q = turn->request;
+    const struct rule_request *q = pass->request;
     const struct rule_terms *terms = q->terms;
     struct copy_request w = {
-        .rule = make_demand(turn),
-        .filter = rule_selection_changes(q, turn->wish->file, turn->copy),
+        .rule = make_demand(pass),
+        .filter = rule_selection_changes(q, pass->inputs->file, pass->copy),
         .group = terms->group,
         .words = q->name,
         .target = TARGET_MAIN,
         /* Adopt an existing copy only if its update was refused: adopting would
          * bring back files that the user has deleted. */
         .adopts = q->may_adopt &&
-                  (turn->copy == NULL || q->retry.code == P2P_EOCCUPIED),
+                  (pass->copy == NULL || q->retry.code == P2P_EOCCUPIED),
         .updates_original = terms->updates_original,
         .takes_hidden = terms->takes_hidden,
-        .is_paused = turn->wish->is_paused};
+        .is_paused = pass->inputs->is_paused};
 
     if (terms->traits->stays_in_directory) {
         w.target = q->is_secondary ? TARGET_EXACT_SECONDARY : TARGET_EXACT;
         /* What a folder lacks that is new to us has never arrived there. */
-        w.restores = turn->copy == NULL;
+        w.restores = pass->copy == NULL;
     }
-    choose_path(turn, &w);
+    choose_path(pass, &w);
     return w;
 }
 
@@ -178,11 +178,11 @@ static bool is_for_same_copy(const struct rule_request *a,
 /* If two rules ask for one copy, the later selection wins. Otherwise they would
  * undo each other's selection for ever. Call it before the download is queued,
  * which may end the other one. */
-static void overrule_others(const struct rule_turn *turn)
+static void overrule_others(const struct rule_pass *pass)
 {
-    const struct rule_request *q = turn->request;
+    const struct rule_request *q = pass->request;
     const struct index_row item = {
-        .group_id = turn->listing.group, .by = q->by, .name = q->name};
+        .group_id = pass->listing.group, .by = q->by, .name = q->name};
     struct rule_request *other = NULL;
 
     while ((other = rule_state_next(q->terms->core->local_copies, &item,
@@ -193,25 +193,25 @@ static void overrule_others(const struct rule_turn *turn)
     }
 }
 
-static bool waits_for_space(const struct rule_turn *turn)
+static bool waits_for_space(const struct rule_pass *pass)
 {
-    const struct index_row *copy = turn->copy;
+    const struct index_row *copy = pass->copy;
 
     return copy != NULL && copy->transfer != NULL &&
-           memcmp(copy->hash, turn->request->hash, INDEX_HASH) == 0 &&
+           memcmp(copy->hash, pass->request->hash, INDEX_HASH) == 0 &&
            transfer_state(copy->transfer) == TRANSFER_WAITING;
 }
 
-void step_download_begin(const struct rule_turn *turn)
+void step_download_begin(const struct rule_pass *pass)
 {
-    struct rule_request *q = turn->request;
-    struct copy_request w = make_request(turn);
+    struct rule_request *q = pass->request;
+    struct copy_request w = make_request(pass);
     struct err e = {0};
 
-    q->terms->may_unpark |= w.filter != NULL && waits_for_space(turn);
-    overrule_others(turn);
+    q->terms->may_unpark |= w.filter != NULL && waits_for_space(pass);
+    overrule_others(pass);
     q->download =
-        local_copies_enqueue(q->terms->core, &w, turn->wish->file, &e);
+        local_copies_enqueue(q->terms->core, &w, pass->inputs->file, &e);
     selection_clear(&w.filter);
     if (q->download == NULL) {
         rule_state_fail(q, e.text);

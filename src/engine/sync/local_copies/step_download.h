@@ -4,8 +4,8 @@
 #ifndef P2P_ENGINE_STEP_DOWNLOAD_H
 #define P2P_ENGINE_STEP_DOWNLOAD_H
 
-struct rule_turn;
+struct rule_pass;
 
-void step_download_begin(const struct rule_turn *turn);
+void step_download_begin(const struct rule_pass *pass);
 
 #endif /* P2P_ENGINE_STEP_DOWNLOAD_H */

@@ -41,7 +41,7 @@
 #include "util/mem.h"
 
 enum {
-    STEPS_MAX = 16, /* in one turn; a plan needs fewer */
+    STEPS_MAX = 16, /* in one pass; a plan needs fewer */
     ROOM_MS = 5000, /* for ALARM_ROOM */
 };
 
@@ -93,27 +93,27 @@ size_t local_copies_count_looks(struct core *c)
     return path_look_count(c, on_looked) + path_monitor_is_judging(c);
 }
 
-static void check_path(const struct rule_turn *turn)
+static void check_path(const struct rule_pass *pass)
 {
-    struct core *c = turn->request->terms->core;
+    struct core *c = pass->request->terms->core;
 
-    turn->request->needs_look = false;
-    if (turn->copy->state != INDEX_INCOMPLETE) {
-        path_look(c, turn->copy, on_looked, c);
+    pass->request->needs_look = false;
+    if (pass->copy->state != INDEX_INCOMPLETE) {
+        path_look(c, pass->copy, on_looked, c);
     }
 }
 
 /* Returns false if a worker reads the record first, which changes the row. */
-static bool open_copy(struct rule_turn *turn)
+static bool open_copy(struct rule_pass *pass)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
 
-    if (transfer_must_wait(q->terms->core, turn->copy)) {
+    if (transfer_must_wait(q->terms->core, pass->copy)) {
         q->obstacle = OBSTACLE_DOWNLOAD;
         q->due_ms = 0;
         return false;
     }
-    turn->cannot_open = transfer_of(q->terms->core, turn->copy) == NULL;
+    pass->cannot_open = transfer_of(q->terms->core, pass->copy) == NULL;
     return true;
 }
 
@@ -141,10 +141,10 @@ void local_copies_refill(struct rule_request *q, struct index_row *row)
 /* ---- Waiting ------------------------------------------------------------ */
 
 /* The caller frees the result. */
-static char *describe_flaw(const struct rule_turn *turn, enum rule_flaw flaw)
+static char *describe_flaw(const struct rule_pass *pass, enum rule_flaw flaw)
 {
-    const struct rule_request *q = turn->request;
-    const struct index_row *copy = turn->copy;
+    const struct rule_request *q = pass->request;
+    const struct index_row *copy = pass->copy;
 
     switch (flaw) {
     case FLAW_RECORD:
@@ -199,7 +199,7 @@ static int64_t alarm_ms(const struct rule_request *q,
     case ALARM_UNCHANGED:
         return q->due_ms;
     case ALARM_SOON:
-        return rule_state_now_ms(q);
+        return rule_state_now_ms(q) + RULE_SOON_MS;
     case ALARM_DELAY:
     case ALARM_TURN:
         return q->since_ms + f->listed.delay_ms;
@@ -213,60 +213,63 @@ static int64_t alarm_ms(const struct rule_request *q,
     return 0;
 }
 
-static void await(const struct rule_turn *turn, const struct rule_facts *f,
+static void await(const struct rule_pass *pass, const struct rule_facts *f,
                   const struct rule_step *step)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
 
     q->obstacle = step->obstacle;
     q->due_ms = alarm_ms(q, f, step->alarm);
     q->awaits_turn = step->alarm == ALARM_TURN;
     if (step->flaw != FLAW_NONE && step->alarm != ALARM_UNCHANGED) {
         free(q->why);
-        q->why = describe_flaw(turn, step->flaw);
+        q->why = describe_flaw(pass, step->flaw);
     }
 }
 
 /* ---- The loop ----------------------------------------------------------- */
 
 /* Returns whether the next step is planned at once. */
-static bool take_step(struct rule_turn *turn, const struct rule_facts *f,
+static bool take_step(struct rule_pass *pass, const struct rule_facts *f,
                       const struct rule_step *step)
 {
-    struct rule_request *q = turn->request;
+    struct rule_request *q = pass->request;
 
     switch (step->kind) {
     case RULE_OPEN:
-        return open_copy(turn);
+        return open_copy(pass);
     case RULE_CHECK_PATH:
-        check_path(turn);
+        check_path(pass);
         return true;
     case RULE_CHECK_DIRECTORY:
-        step_vanished_check(q, turn->copy);
+        step_vanished_check(q, pass->copy);
         return true;
     case RULE_SEARCH:
-        step_take_over_search(q, turn->copy);
+        step_take_over_search(q, pass->copy);
         return true;
     case RULE_DEMOTE:
-        local_copies_demote(q->terms->core, turn->copy);
+        local_copies_demote(q->terms->core, pass->copy);
         return true;
     case RULE_DEMOTE_JOB_COPY:
-        local_copies_demote(q->terms->core, turn->job_copy);
+        local_copies_demote(q->terms->core, pass->job_copy);
         return true;
     case RULE_FORGET_LOST:
-        local_copies_refill(q, turn->copy);
-        return true;
+        /* The other lost copies go first, so that --max is recounted once. */
+        local_copies_refill(q, pass->copy);
+        local_copies_postpone(q);
+        local_copies_notify(q);
+        return false;
     case RULE_END_MOVE:
-        step_take_over_end(q, turn->copy);
+        step_take_over_end(q, pass->copy);
         return true;
     case RULE_DOWNLOAD:
-        step_download_begin(turn);
+        step_download_begin(pass);
         return false;
     case RULE_BACK_OFF:
         rule_state_fail(q, q->why);
         return false;
     case RULE_WAIT:
-        await(turn, f, step);
+        await(pass, f, step);
         return false;
     default:
         q->obstacle = OBSTACLE_NONE;
@@ -284,13 +287,14 @@ static void begin_version(struct rule_request *q, const uint8_t *hash)
     q->is_skipped = false;
 }
 
-bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish)
+bool local_copies_plan(struct rule_request *q, const struct rule_inputs *inputs)
 {
-    struct rule_turn turn = {
-        .request = q, .wish = wish, .listing = catalog_listing(wish->file)};
+    struct rule_pass pass = {.request = q,
+                             .inputs = inputs,
+                             .listing = catalog_listing(inputs->file)};
     uint8_t hash[INDEX_HASH];
 
-    (void)hex_decode(wish->file->hash, hash, sizeof hash);
+    (void)hex_decode(inputs->file->hash, hash, sizeof hash);
     if (memcmp(hash, q->hash, sizeof hash) != 0) {
         begin_version(q, hash);
     }
@@ -302,7 +306,7 @@ bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish)
         struct rule_facts facts;
         struct rule_step step;
 
-        rule_facts_gather(&turn, &facts);
+        rule_facts_gather(&pass, &facts);
         step = plan_rule(&facts);
         log_trace("decide", "following %s: %s", q->name,
                   plan_rule_name(step.kind));
@@ -312,7 +316,7 @@ bool local_copies_plan(struct rule_request *q, const struct rule_wish *wish)
         if (facts.traits->widens_selection) {
             q->needs_selection = step.widens;
         }
-        if (!take_step(&turn, &facts, &step)) {
+        if (!take_step(&pass, &facts, &step)) {
             return step.kind == RULE_FINISH;
         }
     }
