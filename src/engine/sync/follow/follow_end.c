@@ -35,19 +35,20 @@
 /* How long --once waits while none of its downloads makes progress. */
 enum { PATIENCE_MS = 10000 };
 
-/* A first failure does not count, since the retry may succeed. */
+/* What has happened to a copy on the disk has notices of its own. A first
+ * failure does not count, since the retry may succeed. */
 static bool is_left_out(const struct rule_request *q)
 {
     switch (q->obstacle) {
-    case OBSTACLE_ORIGINAL:
-    case OBSTACLE_OVER_MAX:
-    case OBSTACLE_NO_HOLDER:
-    case OBSTACLE_HIDDEN:
-        return true;
-    case OBSTACLE_FAILED:
-        return q->retry.failures > 1;
-    default:
+    case OBSTACLE_NONE:
+    case OBSTACLE_IN_PROGRESS:
+    case OBSTACLE_DOWNLOAD:
+    case OBSTACLE_REMOVED:
+    case OBSTACLE_AWAY:
+    case OBSTACLE_DAMAGED:
         return false;
+    default:
+        return q->obstacle != OBSTACLE_FAILED || q->retry.failures > 1;
     }
 }
 

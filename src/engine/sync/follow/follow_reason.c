@@ -142,35 +142,32 @@ static char *why_no_room(const struct follow_item *i)
     return text;
 }
 
-char *follow_reason_of_item(const struct follow_item *i)
+static char *why_not_arriving(const struct follow_item *i)
 {
     const struct index_row *row = local_copies_rule_row(&i->request);
-    char *why = NULL;
 
+    if (row == NULL) {
+        return obstacle_sentence(OBSTACLE_PAUSED);
+    }
+    return local_copies_is_moving(&i->request) ? NULL : why_stalled(i, row);
+}
+
+char *follow_reason_of_item(const struct follow_item *i)
+{
     switch (i->request.obstacle) {
+    case OBSTACLE_DOWNLOAD:
+        return why_not_arriving(i);
     case OBSTACLE_REMOVED:
         return why_removed(i);
-    case OBSTACLE_AWAY:
-        return obstacle_sentence(OBSTACLE_AWAY);
     case OBSTACLE_OVER_MAX:
         return why_no_room(i);
-    case OBSTACLE_ORIGINAL:
-        return obstacle_sentence(OBSTACLE_ORIGINAL);
     case OBSTACLE_DAMAGED:
     case OBSTACLE_NO_HOLDER:
-    case OBSTACLE_HIDDEN:
     case OBSTACLE_FAILED:
         return mem_strdup(i->request.why);
     default:
-        break;
+        return obstacle_sentence(i->request.obstacle);
     }
-    if (i->request.obstacle == OBSTACLE_DOWNLOAD && row == NULL) {
-        why = obstacle_sentence(OBSTACLE_PAUSED);
-    } else if (i->request.obstacle == OBSTACLE_DOWNLOAD &&
-               !local_copies_is_moving(&i->request)) {
-        why = why_stalled(i, row);
-    }
-    return why;
 }
 
 char *follow_reason_of_hidden(const struct follow_rule *r)
