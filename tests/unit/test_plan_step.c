@@ -206,7 +206,7 @@ static void download(struct model *m, struct model_request *r,
     REQUIRE(step->source != NULL || r->progress.has_group);
     if (step->base != NULL) {
         REQUIRE(step->base->path == r->path);
-        REQUIRE(!c->is_original || r->facts.updates_original);
+        REQUIRE(!c->is_original || r->facts.options.updates_original);
         REQUIRE(step->is_main == c->is_main);
     } else {
         REQUIRE(c->version == 0 || c->is_main);
@@ -427,12 +427,12 @@ static void add_options(struct model_request *r, uint64_t bits)
 {
     const bool is_get = r->facts.has_command;
 
-    r->facts.adopts = draw(&bits, 4) == 0;
-    r->facts.updates_original = draw(&bits, 2);
+    r->facts.options.adopts = draw(&bits, 4) == 0;
+    r->facts.options.updates_original = draw(&bits, 2);
     r->facts.has_selection_changes = draw(&bits, 2);
-    r->facts.keeps = draw(&bits, 8) == 0;
+    r->facts.options.keep = draw(&bits, 8) == 0 ? KEEP_ON : KEEP_UNSET;
     r->facts.has_only = is_get && draw(&bits, 3) == 0;
-    r->facts.is_interactive = is_get && draw(&bits, 2);
+    r->facts.options.is_interactive = is_get && draw(&bits, 2);
     r->facts.asks_lineage =
         r->facts.target == TARGET_ANYWHERE && draw(&bits, 2);
     r->progress.list_failed = draw(&bits, 8) == 0;

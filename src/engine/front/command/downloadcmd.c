@@ -73,19 +73,19 @@ static char *read_wish(struct core *c, const struct command *command,
         .words = command->name,
         .only = command->only,
         .filter = read_filter(command),
-        .keep = local_copies_keep_choice(command),
+        .options.keep = local_copies_keep_choice(command),
         .source = SOURCE_GET,
         .target = command->path == NULL ||
                           command_has(command, COMMAND_OPTION_USUAL_PLACE)
                       ? TARGET_ANYWHERE
                       : TARGET_NAMED,
         .is_of_script = !core_is_of_screen(c, command->request),
-        .is_interactive = core_is_of_screen(c, command->request) ||
-                          command_has(command, COMMAND_OPTION_BY_HAND),
-        .updates_original = command->only == NULL,
-        .takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN),
-        .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
-        .is_sequential = command_has(command, COMMAND_OPTION_IN_ORDER),
+        .options.is_interactive = core_is_of_screen(c, command->request) ||
+                                  command_has(command, COMMAND_OPTION_BY_HAND),
+        .options.updates_original = command->only == NULL,
+        .options.takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN),
+        .options.adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
+        .options.is_sequential = command_has(command, COMMAND_OPTION_IN_ORDER),
     };
     directory = downloadcmd_split(path, may_name ? &w->file_name : NULL);
     w->directory = directory;

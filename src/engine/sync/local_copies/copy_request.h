@@ -6,8 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "engine/local/index/kept.h"
 #include "engine/sync/local_copies/plan_facts.h"
+#include "engine/sync/local_copies/request_options.h"
 
 struct command;
 struct core;
@@ -57,7 +57,7 @@ struct copy_request {
     const char *only;      /* paths in a folder, one per line; NULL: all */
     /* Changes to the copy's filter (selection.h), or NULL. */
     struct file_selection *filter;
-    enum keep_choice keep;
+    struct request_options options;
     /* If the file list has a candidate for `words` as a served path, the
      * download is dropped, and `on_path` gets `command`. Both may be NULL. */
     const struct command *command;
@@ -66,14 +66,8 @@ struct copy_request {
      * that was shared anew (its manifest names no base version) then goes to
      * `directory`, and does not update an older copy elsewhere. */
     bool is_of_script;
-    bool is_sequential;
-    bool is_interactive;   /* may override an abandoned download */
-    bool takes_hidden;     /* consent to dotfiles (hidden_consent.h) */
-    bool adopts;           /* --adopt: build on the files at the path */
-    bool updates_original; /* may update the user's own original */
     /* The rest is only for a rule. */
     struct rule_demand rule;
-    bool restores;  /* download even the files that the user has deleted */
     bool is_paused; /* it waits for `resume` */
 };
 

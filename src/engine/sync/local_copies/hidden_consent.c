@@ -120,8 +120,9 @@ bool hidden_consent_needs_consent(const struct manifest *m,
 static bool has_consent(const struct open_request *o,
                         const struct index_row *older)
 {
-    return o->takes_hidden || (o->target == TARGET_NAMED &&
-                               (older == NULL || !older->lacks_consent));
+    return o->options.takes_hidden ||
+           (o->target == TARGET_NAMED &&
+            (older == NULL || !older->lacks_consent));
 }
 
 /* Like list_names(), with the filter that the copy will have. */

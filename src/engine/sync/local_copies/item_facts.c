@@ -63,15 +63,12 @@ static struct request_facts describe_request(const struct open_request *o)
         .target = o->target,
         .serial = o->serial,
         .has_command = o->request != 0,
-        .is_interactive = o->is_interactive,
+        .options = o->options,
         .is_pinned = o->is_pinned,
         .names_file = o->file_name != NULL,
         .has_only = o->only != NULL,
         .has_exclude = selection_has(o->filter, SELECT_EXCLUDE, NULL),
         .has_selection_changes = o->filter != NULL,
-        .keeps = o->keep == KEEP_ON,
-        .adopts = o->adopts,
-        .updates_original = o->updates_original,
         .asks_lineage = o->anew_directory != NULL,
         .is_shared_anew = o->is_anew};
 }
@@ -184,7 +181,7 @@ static void describe_transfer(const struct open_request *o,
     copy->is_going = transfer_is_going(t);
     copy->is_forbidden = transfer_is_forbidden(t);
     copy->gives_way = transfer_choice_gives_way(t);
-    copy->is_abandoned = o->is_interactive && copy->is_main &&
+    copy->is_abandoned = o->options.is_interactive && copy->is_main &&
                          copy->is_incomplete && is_abandoned(o, t);
 }
 

@@ -10,6 +10,7 @@
 
 #include "engine/local/index/indexrow.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/sync/local_copies/request_options.h"
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/path_check/path_verdict.h"
@@ -31,13 +32,12 @@ enum copy_target {
 struct request_facts {
     const struct source_traits *traits;
     enum copy_target target;
-    uint64_t serial;     /* of the wanted version */
-    bool has_command;    /* a command waits for its result */
-    bool is_interactive; /* it may override an abandoned download */
-    bool is_pinned;      /* it wants this version, not the newest */
-    bool names_file;     /* and not just a directory */
+    struct request_options options;
+    uint64_t serial;  /* of the wanted version */
+    bool has_command; /* a command waits for its result */
+    bool is_pinned;   /* it wants this version, not the newest */
+    bool names_file;  /* and not just a directory */
     bool has_only, has_exclude, has_selection_changes;
-    bool keeps, adopts, updates_original;
     /* It comes from a script. If the item was shared anew, it then goes to the
      * script's own directory, and does not update an older copy. */
     bool asks_lineage;

@@ -321,7 +321,7 @@ static bool keeps_waiting(struct rule_planning *p, enum obstacle verdict)
     if (!has_failed && f->obstacle != OBSTACLE_HIDDEN) {
         return false;
     }
-    if (f->is_pending && f->is_retry_due && !p->copy->is_moving) {
+    if (f->is_pending && f->is_retry_due && !p->copy->makes_progress) {
         return take(p, RULE_BACK_OFF);
     }
     if (f->is_pending ||
@@ -361,7 +361,8 @@ static bool reselects(struct rule_planning *p, enum obstacle verdict)
     if (verdict != OBSTACLE_NONE && verdict != OBSTACLE_DOWNLOAD) {
         return false;
     }
-    if (copy->is_promised && (verdict == OBSTACLE_NONE || copy->is_moving)) {
+    if (copy->is_promised &&
+        (verdict == OBSTACLE_NONE || copy->makes_progress)) {
         return await(p, OBSTACLE_IN_PROGRESS, ALARM_SOON);
     }
     act(p, OBSTACLE_IN_PROGRESS);

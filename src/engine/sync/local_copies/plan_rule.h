@@ -40,7 +40,7 @@ struct followed_copy {
     bool has_rival;    /* the newest version has a main copy at another path */
     bool is_lost;      /* it has vanished, and is to be downloaded again */
     bool is_promised;  /* a command waits for its selected files */
-    bool is_moving;    /* its download is running or queued */
+    bool makes_progress; /* its download is running or queued */
     enum rule_flaw flaw;
 };
 

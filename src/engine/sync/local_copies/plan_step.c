@@ -193,7 +193,7 @@ static const struct copy_facts *find_overridable(const struct planning *p)
 {
     const struct copy_facts *copy = plan_target_main_download(p->facts);
 
-    if (!p->request->is_interactive || !p->progress->is_listed) {
+    if (!p->request->options.is_interactive || !p->progress->is_listed) {
         return NULL;
     }
     return copy != NULL && copy->is_incomplete && !copy->has_rule ? copy : NULL;
@@ -201,7 +201,7 @@ static const struct copy_facts *find_overridable(const struct planning *p)
 
 static bool refuses_options(struct planning *p, const struct copy_facts *copy)
 {
-    if (copy->is_original && p->request->keeps) {
+    if (copy->is_original && p->request->options.keep == KEEP_ON) {
         return refuse(p, REFUSAL_KEEP_ORIGINAL, copy);
     }
     if (copy->is_original && p->request->has_exclude &&
@@ -252,7 +252,8 @@ static void update_or_refuse(struct planning *p, const struct copy_facts *copy)
 {
     const struct request_facts *r = p->request;
 
-    if (copy->is_original && !(r->updates_original && copy->is_own_original)) {
+    if (copy->is_original &&
+        !(r->options.updates_original && copy->is_own_original)) {
         refuse(p,
                r->has_only && copy->is_own_original ? REFUSAL_PART_OF_ORIGINAL
                                                     : REFUSAL_ORIGINAL,
@@ -298,12 +299,13 @@ static void replace(struct planning *p, const struct copy_facts *copy)
     if (!p->progress->list_failed && needs_manifest(p, NULL)) {
         return;
     }
-    if (!copy->is_main && r->adopts && plan_target_current(p->facts) == NULL) {
+    if (!copy->is_main && r->options.adopts &&
+        plan_target_current(p->facts) == NULL) {
         p->step.claim = ITEM_CLAIM_VACANT;
     }
     if (would_narrow_rule(r, copy)) {
         p->step.inheritance = INHERIT_ALL;
-    } else if (r->adopts && plan_target_is_at_destination(copy)) {
+    } else if (r->options.adopts && plan_target_is_at_destination(copy)) {
         p->step.inheritance = INHERIT_EXCLUSIONS;
     }
     forget(p, copy);
@@ -417,7 +419,7 @@ static bool is_wanted_elsewhere(const struct planning *p,
 static bool adopts_files(const struct planning *p,
                          const struct copy_facts *copy)
 {
-    if (!p->request->adopts || !plan_target_is_at_destination(copy)) {
+    if (!p->request->options.adopts || !plan_target_is_at_destination(copy)) {
         return false;
     }
     if (!p->progress->is_listed || copy->verdict == PATH_DISK_ABSENT) {

@@ -57,8 +57,8 @@ const struct copy_facts *plan_target_main_download(const struct item_facts *f)
 static bool updates_original(const struct request_facts *r,
                              const struct copy_facts *copy)
 {
-    return r->updates_original && copy->is_own_original && !copy->is_away &&
-           copy->serial < r->serial;
+    return r->options.updates_original && copy->is_own_original &&
+           !copy->is_away && copy->serial < r->serial;
 }
 
 /* A request without a destination updates a copy wherever that lies. */
@@ -74,7 +74,7 @@ static bool may_update(const struct request_facts *r,
     if (r->target != TARGET_ANYWHERE || r->is_pinned || r->is_shared_anew) {
         return false;
     }
-    return r->updates_original || !copy->is_own_original;
+    return r->options.updates_original || !copy->is_own_original;
 }
 
 /* An original that may be updated comes first, and any other original last. */
@@ -329,7 +329,7 @@ bool plan_target_stays_secondary(const struct item_facts *f,
         return false;
     }
     /* Only on a terminal does a command replace a first download. */
-    return !f->request.is_interactive || has_main_copy(f);
+    return !f->request.options.is_interactive || has_main_copy(f);
 }
 
 bool plan_target_begins_as_main(const struct item_facts *f,

@@ -110,7 +110,7 @@ void local_copies_resume(const struct index_row *row)
 static void set_sequential(struct open_request *o,
                            const struct command *command)
 {
-    o->is_sequential = !command_has(command, COMMAND_OPTION_OFF);
+    o->options.is_sequential = !command_has(command, COMMAND_OPTION_OFF);
     (void)request_store_keep(o, NULL);
 }
 
@@ -183,7 +183,7 @@ static uint32_t move_up(struct open_request *o, uint64_t place)
     }
     for (at = o; at != NULL; at = TAILQ_PREV(at, request_queue, link)) {
         at->rank = --o->all->first_rank;
-        at->is_moved = true;
+        at->is_reordered = true;
         if (at->list < REQUESTS_STARTING) {
             TAILQ_REMOVE(&at->author->ready[at->list], at, author_link);
             TAILQ_INSERT_HEAD(&at->author->ready[at->list], at, author_link);

@@ -60,9 +60,9 @@ enum item_entry request_path_entry(const struct open_request *o,
         row = row != NULL && row->is_original ? row : NULL;
     }
     free(above);
-    return row != NULL ? ITEM_ENTER_WHOLE
-           : o->adopts ? ITEM_ENTER_ANY
-                       : ITEM_ENTER_COPY;
+    return row != NULL         ? ITEM_ENTER_WHOLE
+           : o->options.adopts ? ITEM_ENTER_ANY
+                               : ITEM_ENTER_COPY;
 }
 
 /* Returns `name` with `tag` before its extension: "IMG_0001 (bob).JPG". If that

@@ -126,7 +126,7 @@ struct open_request {
     char *anew_directory;
     uint32_t rank;
     uint32_t turn; /* 1 + the queue position for its transfer, or 0 */
-    enum keep_choice keep;
+    struct request_options options;
     struct request_wait wait;
     uint64_t request; /* the command that waits for it, or 0 */
     /* A copy of copy_request's, until the file list has been read. */
@@ -135,16 +135,12 @@ struct open_request {
     struct request_attempt *attempt;
     /* All zero without a rule, and once that has its result or has canceled. */
     struct rule_demand rule;
-    bool is_pinned;   /* this version, not the newest */
-    bool is_anew;     /* it goes to `anew_directory` */
-    bool is_unlisted; /* offered by members, not listed by a tracker */
-    bool is_sequential, is_interactive;
-    bool adopts, updates_original;
-    bool takes_hidden; /* consent to dotfiles (hidden_consent.h) */
-    bool restores;     /* as in struct copy_request */
+    bool is_pinned;    /* this version, not the newest */
+    bool is_anew;      /* it goes to `anew_directory` */
+    bool is_unlisted;  /* offered by members, not listed by a tracker */
     bool is_checked;   /* request_selection_warn() has run */
     bool has_repeated; /* it has asked again for files of its promise */
-    bool is_moved;     /* the user has set its position in the queue */
+    bool is_reordered; /* the user has set its position in the queue */
     bool is_stored; /* has a row; also in profile.db if its source is stored */
 };
 

@@ -50,12 +50,12 @@ void request_record_write(const struct open_request *o,
                           const struct index_row *row)
 {
     unsigned flags = (o->target == TARGET_ANYWHERE ? STORED_USUAL : 0) |
-                     (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->options.adopts ? STORED_ADOPTS : 0) |
                      (o->traits->keeps_selection ? 0 : STORED_FOR_LINK) |
-                     (o->keep == KEEP_ON ? STORED_KEEP : 0) |
-                     (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
-                     (o->updates_original ? STORED_ORIGINAL : 0) |
-                     (o->takes_hidden ? STORED_HIDDEN : 0) |
+                     (o->options.keep == KEEP_ON ? STORED_KEEP : 0) |
+                     (o->options.keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
+                     (o->options.updates_original ? STORED_ORIGINAL : 0) |
+                     (o->options.takes_hidden ? STORED_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
                      (o->wait.cause == OBSTACLE_AWAY ? STORED_NO_DISK : 0);
     size_t size;
@@ -101,17 +101,17 @@ static struct open_request *restore(struct local_copies *all,
     o->serial = row->serial;
     o->rank = row->rank;
     o->target = (s->flags & STORED_USUAL) != 0 ? TARGET_ANYWHERE : TARGET_NAMED;
-    o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
+    o->options.updates_original = (s->flags & STORED_ORIGINAL) != 0;
     if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
-        o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
+        o->options.keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
     }
     o->traits = request_source_traits(
         (s->flags & STORED_FOR_LINK) != 0 ? SOURCE_LINK : SOURCE_GET);
-    o->adopts = (s->flags & STORED_ADOPTS) != 0;
-    o->takes_hidden =
+    o->options.adopts = (s->flags & STORED_ADOPTS) != 0;
+    o->options.takes_hidden =
         (s->flags & STORED_HIDDEN) != 0 || o->target == TARGET_NAMED;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;
-    o->is_sequential = row->is_sequential;
+    o->options.is_sequential = row->is_sequential;
     if ((s->flags & STORED_FILE_NAME) != 0) {
         o->file_name = mem_strdup(row->file_name);
     }

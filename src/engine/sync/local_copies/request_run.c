@@ -78,7 +78,7 @@ static bool take_inside(struct open_request *o, const struct catalog *k)
     if (length > 0) {
         o->only = mem_strdup(o->name + length + 1);
         o->name[length] = '\0';
-        o->updates_original = false;
+        o->options.updates_original = false;
         mem_set_string(&o->attempt->words, o->name);
         o->attempt->err = (struct err){0};
     }

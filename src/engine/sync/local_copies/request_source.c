@@ -5,14 +5,14 @@
 
 static const struct source_traits traits[] = {
     [SOURCE_GET] = {.restores_deleted = true,
-                    .is_stored = true,
+                    .survives_restart = true,
                     .takes_next_version = true,
                     .reports_itself = true,
                     .chooses_role = true,
                     .has_typed_selection = true,
                     .keeps_selection = true},
     [SOURCE_LINK] = {.restores_deleted = true,
-                     .is_stored = true,
+                     .survives_restart = true,
                      .takes_next_version = true,
                      .reports_itself = true,
                      .chooses_role = true,

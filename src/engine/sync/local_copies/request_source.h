@@ -18,8 +18,8 @@ enum request_source {
 struct source_traits {
     /* Files and copies that the user has deleted are downloaded again. */
     bool restores_deleted;
-    /* The request is stored, and so survives a restart. */
-    bool is_stored;
+    /* Its pending download is stored. A rule asks again instead. */
+    bool survives_restart;
     /* It goes on with the next version when its own is replaced. */
     bool takes_next_version;
     /* Its result goes into a notice, and a failure stays listed. */

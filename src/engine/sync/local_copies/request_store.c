@@ -120,7 +120,7 @@ static struct index_row row_of(const struct open_request *o)
         .is_paused = request_store_is_paused(o),
         .wish = o->is_pinned ? INDEX_THIS_VERSION : INDEX_NEWEST,
         .is_partial = o->only != NULL,
-        .is_sequential = o->is_sequential,
+        .is_sequential = o->options.is_sequential,
     };
 
     memcpy(row.hash, o->hash, INDEX_HASH);
@@ -202,7 +202,7 @@ void request_store_inherit_place(struct open_request *o)
     const struct open_request *twin = request_store_twin(o);
 
     if (twin != NULL && twin->wait.cause != OBSTACLE_FAILED &&
-        o->target == TARGET_ANYWHERE && twin->traits->is_stored) {
+        o->target == TARGET_ANYWHERE && twin->traits->survives_restart) {
         request_queue_set_destination(o, twin->destination->directory,
                                       twin->file_name);
         o->target = twin->target;
@@ -248,7 +248,7 @@ static void inherit(struct open_request *o, const struct open_request *twin)
     if (!o->traits->keeps_selection && twin->traits->keeps_selection) {
         o->traits = request_source_traits(SOURCE_GET);
     }
-    o->is_sequential |= twin->is_sequential;
+    o->options.is_sequential |= twin->options.is_sequential;
     o->rank = twin->rank;
     request_store_inherit_place(o);
 }
@@ -269,8 +269,9 @@ static void tell_replaced(const struct open_request *o,
 static void take_options(struct open_request *o,
                          const struct open_request *twin)
 {
-    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
-    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
+    o->options.keep =
+        o->options.keep != KEEP_UNSET ? o->options.keep : twin->options.keep;
+    if (o->options.is_interactive && o->only != NULL && twin->request == 0 &&
         twin->traits->has_typed_selection &&
         obstacle_has(twin->wait.cause, OBSTACLE_NEEDS_SPACE)) {
         task_set_text(
@@ -313,7 +314,7 @@ static void keep(struct open_request *o, struct index_row *row)
     if (!index_key_equal(&row->key, &o->row)) {
         unstore(o);
     }
-    if (o->traits->is_stored) {
+    if (o->traits->survives_restart) {
         request_record_write(o, row);
     }
     show(o, row);

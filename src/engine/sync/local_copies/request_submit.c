@@ -57,14 +57,9 @@ static struct open_request *make_request(struct core *c,
     o->anew_directory = w->target == TARGET_ANYWHERE && w->is_of_script
                             ? mem_strdup(w->directory)
                             : NULL;
-    o->is_sequential = w->is_sequential;
-    o->is_interactive = w->is_interactive;
-    o->adopts = w->adopts;
-    o->keep = w->keep;
-    o->takes_hidden = w->takes_hidden || w->target == TARGET_NAMED;
-    o->updates_original = w->updates_original;
+    o->options = w->options;
+    o->options.takes_hidden |= w->target == TARGET_NAMED;
     o->is_pinned = !o->traits->takes_next_version;
-    o->restores = w->restores;
     (void)destination_is_fresh(o->destination, 0);
     return o;
 }

@@ -367,7 +367,7 @@ static void describe_request(const struct rule_pass *pass, struct rule_facts *f)
     f->is_retry_due = q->obstacle == OBSTACLE_FAILED && q->due_ms <= now_ms;
     f->needs_selection = q->needs_selection && !f->traits->widens_selection;
     f->was_behind = pass->inputs->was_behind;
-    f->copy.is_moving =
+    f->copy.makes_progress =
         (f->is_retry_due || f->copy.is_promised) && local_copies_is_moving(q);
 }
 

@@ -301,7 +301,7 @@ static struct open_request *next_small(const struct author_window *a)
     size_t count = 0;
 
     while (o != NULL && o->size <= SCHEDULE_SHUFFLED &&
-           o->traits->needs_admission && !o->is_moved &&
+           o->traits->needs_admission && !o->is_reordered &&
            count < SCHEDULE_WINDOW_SMALL) {
         choices[count++] = o;
         o = TAILQ_NEXT(o, author_link);

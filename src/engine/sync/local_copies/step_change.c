@@ -214,7 +214,7 @@ enum step_end step_change_join(const struct running_step *s)
     if (ask.filter_changes != NULL) {
         note_promises(o->all, row);
     }
-    if (o->is_sequential) {
+    if (o->options.is_sequential) {
         transfer_choice_in_order(t, 0);
     }
     if (row->role == INDEX_FURTHER && row->is_withdrawn && a->err.code == 0) {
@@ -262,10 +262,10 @@ static void choose_keeping(const struct open_request *o, struct item_record *r)
 
     item_set_key(r);
     before = kept_choice(db, r->copy);
-    if (o->keep != KEEP_UNSET || before == KEEP_OFF ||
+    if (o->options.keep != KEEP_UNSET || before == KEEP_OFF ||
         (before == KEEP_ON && kept_totals(db, r->copy).files == 0 &&
          item_base_load(db, r->copy, NULL) == P2P_ENOENT)) {
-        kept_set_choice(db, r->copy, o->keep);
+        kept_set_choice(db, r->copy, o->options.keep);
     }
 }
 
@@ -298,8 +298,8 @@ static enum item_entry choose_entry(const struct running_step *s)
         return request_path_entry(o, o->attempt->directory,
                                   o->attempt->file_name);
     }
-    return o->adopts && !s->base->is_original ? ITEM_ENTER_ANY
-                                              : ITEM_ENTER_COPY;
+    return o->options.adopts && !s->base->is_original ? ITEM_ENTER_ANY
+                                                      : ITEM_ENTER_COPY;
 }
 
 /* Takes the attempt's manifest. */
@@ -307,7 +307,7 @@ static struct item_record *make_record(const struct running_step *s)
 {
     struct open_request *o = s->request;
     struct request_attempt *a = o->attempt;
-    const bool restores = o->traits->restores_deleted || o->restores;
+    const bool restores = o->traits->restores_deleted || o->options.restores;
     struct item_record *r = mem_calloc(1, sizeof *r);
 
     r->role = s->plan->is_main ? INDEX_MAIN : INDEX_FURTHER;
@@ -321,7 +321,7 @@ static struct item_record *make_record(const struct running_step *s)
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = choose_entry(s);
-    r->is_sequential = o->is_sequential;
+    r->is_sequential = o->options.is_sequential;
     r->lacks_consent = hidden_consent_are_unasked(o, s->base);
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);

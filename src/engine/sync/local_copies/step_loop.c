@@ -70,9 +70,9 @@ static enum step_end take_step(struct open_request *o,
               plan_step_name(plan->kind));
     keep_open(o, plan->meant != NULL ? plan->meant : plan->copy);
     a->claim = plan->claim;
-    if (plan->meant != NULL && o->keep != KEEP_UNSET) {
+    if (plan->meant != NULL && o->options.keep != KEEP_UNSET) {
         kept_set_choice(profile_db(o->all->core->profile),
-                        plan->meant->key.copy, o->keep);
+                        plan->meant->key.copy, o->options.keep);
     }
     if (plan->checks_manifest && !a->turn.has_valid_manifest &&
         !step_refuse_check_manifest(&s)) {

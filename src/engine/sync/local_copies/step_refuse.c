@@ -161,13 +161,13 @@ static void inherit_consent(struct open_request *o,
     const struct manifest *old = transfer_manifest(base->transfer);
 
     if ((old->has_hidden && !base->lacks_consent) || base->is_original) {
-        o->takes_hidden = true;
+        o->options.takes_hidden = true;
         if (o->target == TARGET_ANYWHERE) {
             o->target = TARGET_NAMED;
         }
     }
     o->attempt->copy_has_consent =
-        o->takes_hidden && hidden_consent_needs_consent(old, NULL);
+        o->options.takes_hidden && hidden_consent_needs_consent(old, NULL);
 }
 
 static int check_group_and_capacity(const struct running_step *s)

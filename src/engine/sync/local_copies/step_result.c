@@ -73,7 +73,8 @@ static void finish_copy(const struct open_request *o,
                         const struct index_row *row)
 {
     struct core *c = o->all->core;
-    const bool has_text = o->is_interactive && task_text(c, o->request) != NULL;
+    const bool has_text =
+        o->options.is_interactive && task_text(c, o->request) != NULL;
 
     if (o->attempt->is_update && o->anew_directory != NULL && !has_text) {
         say_where(o);

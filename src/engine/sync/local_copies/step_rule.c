@@ -22,7 +22,7 @@
 #include "engine/sync/local_copies/rule_state.h"
 #include "engine/sync/local_copies/rule_target.h"
 #include "engine/sync/local_copies/rule_terms.h"
-#include "engine/sync/local_copies/step_download.h"
+#include "engine/sync/local_copies/step_rule_download.h"
 #include "engine/sync/local_copies/step_take_over.h"
 #include "engine/sync/local_copies/step_vanished.h"
 #include "engine/sync/obstacle/obstacle.h"
@@ -263,7 +263,7 @@ static bool take_step(struct rule_pass *pass, const struct rule_facts *f,
         step_take_over_end(q, pass->copy);
         return true;
     case RULE_DOWNLOAD:
-        step_download_begin(pass);
+        step_rule_download_begin(pass);
         return false;
     case RULE_BACK_OFF:
         rule_state_fail(q, q->why);

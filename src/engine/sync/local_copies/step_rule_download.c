@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/local_copies/step_download.h"
+#include "engine/sync/local_copies/step_rule_download.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -129,10 +129,10 @@ static void choose_path(const struct rule_pass *pass, struct copy_request *w)
     } else if (q->move.directory != NULL) {
         w->directory = q->move.directory;
         w->file_name = q->move.name;
-        w->keep = kept_choice(db, q->move.from.copy);
-        w->restores = q->move.lacks_files;
+        w->options.keep = kept_choice(db, q->move.from.copy);
+        w->options.restores = q->move.lacks_files;
     } else if (q->refill.serial != 0) {
-        w->keep = kept_choice(db, q->refill.copy.copy);
+        w->options.keep = kept_choice(db, q->refill.copy.copy);
     }
 }
 
@@ -149,16 +149,16 @@ static struct copy_request make_request(const struct rule_pass *pass)
         .target = TARGET_MAIN,
         /* Adopt an existing copy only if its update was refused: adopting would
          * bring back files that the user has deleted. */
-        .adopts = q->may_adopt &&
-                  (pass->copy == NULL || q->retry.code == P2P_EOCCUPIED),
-        .updates_original = terms->updates_original,
-        .takes_hidden = terms->takes_hidden,
+        .options.adopts = q->may_adopt && (pass->copy == NULL ||
+                                           q->retry.code == P2P_EOCCUPIED),
+        .options.updates_original = terms->updates_original,
+        .options.takes_hidden = terms->takes_hidden,
         .is_paused = pass->inputs->is_paused};
 
     if (terms->traits->stays_in_directory) {
         w.target = q->is_secondary ? TARGET_EXACT_SECONDARY : TARGET_EXACT;
         /* What a folder lacks that is new to us has never arrived there. */
-        w.restores = pass->copy == NULL;
+        w.options.restores = pass->copy == NULL;
     }
     choose_path(pass, &w);
     return w;
@@ -202,7 +202,7 @@ static bool waits_for_space(const struct rule_pass *pass)
            transfer_state(copy->transfer) == TRANSFER_WAITING;
 }
 
-void step_download_begin(const struct rule_pass *pass)
+void step_rule_download_begin(const struct rule_pass *pass)
 {
     struct rule_request *q = pass->request;
     struct copy_request w = make_request(pass);
