@@ -200,10 +200,10 @@ static unsigned enqueue_all(struct core *c, struct command *command,
          w.words = strtok_r(NULL, "\n", &rest)) {
         struct err e = {0};
         const struct catalog_file *f = catalog_choose(k, w.words, &e);
-        const struct index_row *repeated = find_repeated(c, command, w.words);
+        struct index_row *repeated = find_repeated(c, command, w.words);
 
         if (repeated != NULL) {
-            local_copies_resume(repeated);
+            local_copies_resume(c, repeated);
         } else if ((f == NULL || local_copies_enqueue(c, &w, f, &e) == NULL) &&
                    refused++ == 0) {
             *first = e;

@@ -23,8 +23,6 @@
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/placement/served_subtree.h"
-#include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "util/buf.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -152,10 +150,8 @@ static void resume(const struct follow_rule *r, const char *name)
     } while (row != NULL &&
              !(row->is_paused && row->state == INDEX_INCOMPLETE &&
                follow_accepted_awaits(r, row)));
-    if (row != NULL && row->pending != NULL) {
-        local_copies_resume(row);
-    } else if (row != NULL && !row->is_away && transfer_of(c, row) != NULL) {
-        transfer_resume(row->transfer, 0);
+    if (row != NULL) {
+        local_copies_resume(c, row);
     }
 }
 

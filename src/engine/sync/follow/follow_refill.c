@@ -13,11 +13,8 @@
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
-#include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
-#include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -97,11 +94,7 @@ static void fill(struct refill *f)
         return;
     }
     if (row->transfer != NULL) {
-        struct transfer_ask ask = {.files = bitfield_new(row->files)};
-
-        bitfield_set_all(ask.files);
-        transfer_wait_for(row->transfer, &ask, 0);
-        bitfield_free(ask.files);
+        local_copies_restore_files(row);
     }
     when_settled(f, look_at_next);
 }

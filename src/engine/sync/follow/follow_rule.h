@@ -3,9 +3,9 @@
  * profile.db. Private to this folder.
  *
  * A rule is one `follow` command: a subscription to a group or to one item. It
- * has a follow_item for each item that it is not done with.
- * A "volunteer" is a rule with --copies,
- * which downloads only items that have too few copies in the group.
+ * has a follow_item for each item that it is not done with. A "volunteer" is a
+ * rule with --copies, which downloads only items that have too few copies in
+ * the group.
  */
 #ifndef P2P_ENGINE_FOLLOW_RULE_H
 #define P2P_ENGINE_FOLLOW_RULE_H
@@ -101,14 +101,13 @@ void follow_rule_load_all(struct follows *all);
  * is logged in. Updates `terms.group` if the group's name has changed. */
 struct group *follow_rule_group(struct follow_rule *r);
 
-/* Whether a command waits for it, as with --once; and whether it has --into
- * too.
- */
+/* Whether a command waits for it, as with --once. */
 static inline bool follow_rule_is_once(const struct follow_rule *r)
 {
     return !r->terms.traits->is_standing;
 }
 
+/* Whether that command has --into too. */
 static inline bool follow_rule_is_confined(const struct follow_rule *r)
 {
     return r->terms.traits->stays_in_directory;

@@ -70,7 +70,7 @@ struct open_request *local_copies_enqueue(struct core *c,
 /* What the request's rule has asked for, with the present cost. */
 const struct rule_demand *local_copies_demand(const struct open_request *o);
 
-/* The owner wants no result any more. A download that has not begun is dropped;
+/* The rule wants no result any more. A download that has not begun is dropped;
  * one that has a transfer goes on. */
 void local_copies_cancel(struct open_request *o);
 
@@ -92,8 +92,7 @@ void local_copies_user_changed(struct core *c);
 enum keep_choice local_copies_keep_choice(const struct command *command);
 
 /* Refuses a command that has both --keep and --no-keep: answers it with an
- * error, and returns true. With --keep alone, warns if a setting lets the trash
- * delete replaced files anyway. */
+ * error, and returns true. */
 bool local_copies_refuse_options(struct core *c, const struct command *command);
 
 /* ---- Rules -------------------------------------------------------------- */
@@ -216,8 +215,8 @@ struct index_row *local_copies_find_pending(struct core *c,
  * download that is neither running nor stored is dropped. */
 void local_copies_interrupt(struct core *c, uint64_t request);
 
-/* Lets the pending download of `row` go on, if it is paused or has failed. */
-void local_copies_resume(const struct index_row *row);
+/* Lets the download of `row` go on, if it is paused or has failed. */
+void local_copies_resume(struct core *c, struct index_row *row);
 
 /* Forgets the pending downloads that have failed; returns their number. */
 unsigned local_copies_clear_failed(struct core *c);
@@ -243,6 +242,9 @@ void local_copies_add_restored(struct core *c, struct item_record *r,
  * and waits for a later version. */
 void local_copies_add_stored(struct core *c, const struct index_row *stored);
 void local_copies_add_outdated(struct core *c, const struct index_row *row);
+
+/* Download all files of an open folder again that are missing. */
+void local_copies_restore_files(const struct index_row *row);
 
 /* Forget a copy, and answer `request` (0: none) when that is done. Its files
  * stay. May free `row`. */

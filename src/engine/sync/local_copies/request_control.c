@@ -15,6 +15,8 @@
 #include "engine/sync/local_copies/schedule.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/copy_describe.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "msgq/command.h"
@@ -102,9 +104,13 @@ static void resume_pending(struct open_request *o,
     }
 }
 
-void local_copies_resume(const struct index_row *row)
+void local_copies_resume(struct core *c, struct index_row *row)
 {
-    resume_pending(request_queue_of(row), NULL);
+    if (row->pending != NULL) {
+        resume_pending(request_queue_of(row), NULL);
+    } else if (!row->is_away && transfer_of(c, row) != NULL) {
+        transfer_resume(row->transfer, 0);
+    }
 }
 
 static void set_sequential(struct open_request *o,

@@ -369,3 +369,12 @@ enum step_end step_change_download(const struct running_step *s)
     core_stir(c);
     return STEP_RETURNED;
 }
+
+void local_copies_restore_files(const struct index_row *row)
+{
+    struct transfer_ask ask = {.files = bitfield_new(row->files)};
+
+    bitfield_set_all(ask.files);
+    transfer_wait_for(row->transfer, &ask, 0);
+    bitfield_free(ask.files);
+}

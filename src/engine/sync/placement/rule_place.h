@@ -30,9 +30,7 @@ struct rule_place {
     char *cleared, *aside;
 };
 
-/* The lane (disk.h) of all jobs that examine or prepare the directories of
- * rules.
- */
+/* The lane (disk.h) of the jobs that examine or prepare a rule's directory. */
 extern const char rule_place_lane[];
 
 /* The next two functions return 0 or an error code: P2P_EOCCUPIED if files that
