@@ -222,3 +222,18 @@ rest
 expect status entry "nobody online has"
 seeder on
 await get
+
+# The exclusion came first, so the job has lost nothing while it waited.
+story once-accepts-the-selection-of-an-earlier-get
+setup no-ending
+publish add a d/y
+$ get album home/
+publish add b
+hold workers
+$ get album --exclude d &get
+rest
+$ follow family album --into home --once &once
+rest
+release workers
+await get
+await once

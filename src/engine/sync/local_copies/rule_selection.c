@@ -343,6 +343,10 @@ void local_copies_note_selection(struct rule_request *q,
     const struct transfer *t = row->transfer;
     char *broken;
 
+    /* An earlier command may already be changing an older version's words. */
+    if (memcmp(row->hash, q->hash, INDEX_HASH) != 0) {
+        return;
+    }
     /* A copy that is being opened does not know its words yet. */
     if (!row->is_directory || t == NULL || transfer_is_opening(t) ||
         (q->terms->traits->stays_in_directory &&
