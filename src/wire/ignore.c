@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
@@ -385,58 +386,81 @@ struct ignore_query {
     bool is_tolerant; /* of other case, and of untidy lines */
 };
 
-/* Whether any excluding pattern matches, and has no wildcard in its name. */
-static bool is_spelled_out(const struct ignore *g,
-                           const struct ignore_path *path, bool is_directory)
+/* A path as it is spelled, and as spelling_key() has it. */
+struct ignore_cases {
+    struct ignore_path exact, folded;
+    bool differ;
+};
+
+static bool applies(const struct ignore_pattern *p,
+                    const struct ignore_cases *path, struct ignore_query q)
 {
+    const bool folds =
+        q.is_tolerant && !p->is_negated && (path->differ || p->has_upper_case);
+
+    if ((p->is_for_directories && !q.is_directory) ||
+        (p->is_tidied && !q.is_tolerant)) {
+        return false;
+    }
+    return pattern_matches(p, p->parts, &path->exact) ||
+           (folds && pattern_matches(p, p->folded_parts, &path->folded));
+}
+
+/* "cache" and "cache/" have the same checksum. It is stored, so its key is
+ * fixed. */
+static uint64_t line_sum(const char *line)
+{
+    static const uint64_t key[2];
+    const size_t length = strlen(line);
+
+    return siphash(key, (const uint8_t *)line,
+                   length - (line[length - 1] == '/'));
+}
+
+/* Set the fields of `hit` that depend on all matching exclusions. */
+static void add_exclusions(const struct ignore *g,
+                           const struct ignore_cases *path,
+                           struct ignore_query q, struct ignore_hit *hit)
+{
+    hit->has_wildcard_name = true;
     for (size_t i = 0; i < g->count; i++) {
         const struct ignore_pattern *p = &g->patterns[i];
 
-        if (!p->is_negated && !p->has_wildcard_name &&
-            (is_directory || !p->is_for_directories) &&
-            pattern_matches(p, p->parts, path)) {
-            return true;
+        if (!p->is_negated && applies(p, path, q)) {
+            hit->has_wildcard_name &= p->has_wildcard_name;
+            hit->lines_sum += line_sum(p->line);
         }
     }
-    return false;
 }
 
 static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
                                      struct ignore_query q)
 {
     char *lower = q.is_tolerant ? spelling_key(path) : mem_strdup(path);
-    const bool has_upper_case = strcmp(lower, path) != 0;
-    const struct ignore_path exact = split_path(mem_strdup(path));
-    const struct ignore_path folded = split_path(lower);
+    const bool differ = strcmp(lower, path) != 0;
+    const struct ignore_cases cases = {split_path(mem_strdup(path)),
+                                       split_path(lower), differ};
     struct ignore_hit hit = {0};
     bool is_reached = false; /* by a '!' pattern with a wildcard */
 
     for (size_t i = g->count; i > 0 && hit.verdict == IGNORE_NO_MATCH; i--) {
         const struct ignore_pattern *p = &g->patterns[i - 1];
-        const bool folds = q.is_tolerant && !p->is_negated &&
-                           (has_upper_case || p->has_upper_case);
 
-        if ((p->is_for_directories && !q.is_directory) ||
-            (p->is_tidied && !q.is_tolerant)) {
-            continue;
-        }
-        if (!pattern_matches(p, p->parts, &exact) &&
-            !(folds && pattern_matches(p, p->folded_parts, &folded))) {
+        if (!applies(p, &cases, q)) {
             continue;
         }
         if (q.is_directory && p->is_negated && p->has_wildcard) {
             is_reached = true;
             continue;
         }
-        hit = (struct ignore_hit){
-            p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED, p->line,
-            p->is_anchored, p->has_wildcard_name, .is_uncertain = false};
+        hit.verdict = p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
+        hit.line = p->line;
     }
-    if (hit.verdict == IGNORE_EXCLUDED && hit.has_wildcard_name) {
-        hit.has_wildcard_name = !is_spelled_out(g, &exact, q.is_directory);
+    if (hit.verdict == IGNORE_EXCLUDED && q.is_tolerant) {
+        add_exclusions(g, &cases, q, &hit);
     }
-    free(exact.text);
-    free(folded.text);
+    free(cases.exact.text);
+    free(cases.folded.text);
     if (is_reached) {
         hit.verdict =
             hit.verdict == IGNORE_EXCLUDED ? IGNORE_TRAVERSED : IGNORE_INCLUDED;
@@ -527,7 +551,7 @@ struct ignore_hit ignore_find(const struct ignore *g, const char *path,
     if (p == NULL) {
         return hit;
     }
-    return (struct ignore_hit){IGNORE_EXCLUDED, p->line, p->is_anchored,
+    return (struct ignore_hit){IGNORE_EXCLUDED, p->line, line_sum(p->line),
                                p->has_wildcard_name, .is_uncertain = true};
 }
 

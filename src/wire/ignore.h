@@ -5,6 +5,7 @@
 #define P2P_WIRE_IGNORE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 #include <stddef.h>
 
 #define IGNORE_FILE ".p2pignore"
@@ -55,7 +56,7 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
 struct ignore_hit {
     enum ignore_verdict verdict;
     const char *line;       /* borrowed from the struct ignore */
-    bool is_anchored;       /* it has a slash before its end */
+    uint64_t lines_sum;     /* a checksum of all exclusions that match */
     bool has_wildcard_name; /* no matching pattern spells out the name */
     /* The name is not UTF-8 and the pattern is not ASCII, so they cannot be
      * compared. */

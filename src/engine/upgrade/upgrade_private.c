@@ -62,9 +62,11 @@ static void add_entry(struct private_conversion *v, char *path,
     char *owner = join(top, origin, owner_prefix > 0 ? owner_prefix - 1 : 0);
     char *slash = strrchr(path, '/');
 
-    h.owner = owner;
-    h.inside = origin + owner_prefix;
-    h.origin = strcmp(first, path) != 0 ? first : NULL;
+    h.ties =
+        &(struct private_tie){.owner = owner,
+                              .inside = origin + owner_prefix,
+                              .origin = strcmp(first, path) != 0 ? first : NULL,
+                              .is_wildcard = h.is_wildcard};
     h.name = slash + 1;
     *slash = '\0';
     (void)private_records_add(v->records, path, &h);
@@ -76,13 +78,14 @@ static void add_entry(struct private_conversion *v, char *path,
 /* The same for an entry whose pattern is unknown. */
 static void add_unknown(struct private_conversion *v, char *path)
 {
+    struct private_tie unknown = {.origin = ""};
     char *slash = strrchr(path, '/');
 
     *slash = '\0';
     (void)private_records_add(v->records, path,
                               &(struct private_entry){.name = slash + 1,
                                                       .type = PRIVATE_EITHER,
-                                                      .origin = ""});
+                                                      .ties = &unknown});
     free(path);
 }
 

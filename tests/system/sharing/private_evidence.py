@@ -194,7 +194,7 @@ def second_wildcard(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def second_pattern(lab: Lab, anna: Client, bob: Client) -> None:
-    """An entry that moves to where another pattern spells out its name belongs to that pattern."""
+    """An entry that moves under another pattern stays private until both are deleted."""
     folder = Folder(anna, MODES[0], 'a 2024/b 2024/tax', '/2024/tax\n/italy/tax')
     folder.expect('a 2024/b', 'the first version')
     folder.move('2024', 'italy')
@@ -207,16 +207,76 @@ def second_pattern(lab: Lab, anna: Client, bob: Client) -> None:
     folder.add('2025/c 2025/tax')
     folder.expect('a italy/b 2025/c', 'another private entry')
     shutil.rmtree(folder.top / 'italy')
-    folder.expect('a 2025/c', 'the first one is deleted')
     folder.move('2025', 'italy')
-    folder.expect('a italy/c', 'the other one moves under its pattern')
+    folder.expect('a italy/c', 'it takes the place of the first one')
     (folder.top / '.p2pignore').write_text('/2025/tax\n')
-    folder.expect('a italy/c italy/tax', 'deleting the pattern that matches it publishes it')
+    folder.expect('a italy/c', 'the second pattern is deleted')
+    check(folder.advice('moved_private') == ['/2025/tax', '!/italy/tax'], 'status names the first')
+    (folder.top / '.p2pignore').write_text('')
+    folder.expect('a italy/c italy/tax', 'both are deleted')
+
+
+def deleted_second(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    """Each entry is edited under its second pattern, so that its first sample is useless."""
+    first = '/2024/tax\n/inbox/*.jpg\n'
+    folder = Folder(anna, mode, 'a 2024/b 2024/tax inbox/c inbox/1.jpg home/d home/trip/e '
+                    'home/trip/map.pdf', first + '/italy/tax\n*.jpg\n*.pdf')
+    folder.ignore('trip/map.pdf', 'home')
+    folder.expect('a 2024/b inbox/c home/d home/trip/e', 'the first version')
+    with folder.unseen():
+        for old, new in ('2024', 'italy'), ('inbox', 'old'), ('home/trip', 'trip'):
+            folder.move(old, new)
+    public = 'a italy/b old/c home/d trip/e'
+    folder.expect(public, 'under a name, a wildcard, and a wildcard of another file')
+    for path in 'italy/tax', 'old/1.jpg', 'trip/map.pdf':
+        Path(lab.path('saving')).write_text('edited ' + path)
+        Path(lab.path('saving')).replace(folder.top / path)
+    folder.expect(public, 'edits')
+    (folder.top / '.p2pignore').write_text(first)
+    folder.expect(public, 'the second patterns are deleted')
+    for directory in '', 'home':
+        (folder.top / directory / '.p2pignore').write_text('')
+    folder.expect(public + ' italy/tax old/1.jpg trip/map.pdf', 'the first ones too')
+
+
+def mixed_suspect(lab: Lab, anna: Client, bob: Client) -> None:
+    """None of the sampled files is left in the private directory, and most are public ones."""
+    folder = Folder(anna, MODES[0], 'a b c 2024/taxes/x', '2024/taxes/')
+    folder.expect('a b c', 'the first version')
+    folder.add('2024/taxes/y')
+    (folder.top / '2024/taxes/x').unlink()
+    for name in 'a', 'b':
+        shutil.copy(folder.top / name, folder.top / '2024/taxes')
+    folder.move('2024', 'italy')
+    folder.expect('a b c italy/taxes/a italy/taxes/b', 'only published content is let through')
+
+
+def inside_suspect(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a old/data/x', '/old/data/\n/new/data/key')
+    folder.expect('a', 'the first version')
+    shutil.rmtree(folder.top / 'old')
+    folder.add('new/data/b new/data/key')
+    folder.expect('a', 'a namesake appears as the directory vanishes')
+    shutil.copytree(folder.top / 'new/data', folder.top / 'copy')
+    folder.expect('a copy/b', 'a pattern has matched inside it all the same')
+
+
+def owner_pruned(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a old/b old/c old/1.raw')
+    folder.ignore('*.raw', 'old')
+    folder.expect('a old/b old/c', 'the first version')
+    for name in 'b', 'c':
+        (folder.top / 'old' / name).unlink()
+    folder.move('old', 'new')
+    (folder.top / 'new/.p2pignore').write_text('')
+    folder.expect('a new/1.raw', 'its directory is pruned and renamed as the pattern is deleted')
 
 
 PARTS = {**{part.__name__: [part]
             for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
-                         subfolder_first, subfolder_cleaned, second_pattern)},
+                         subfolder_first, subfolder_cleaned, second_pattern, mixed_suspect,
+                         inside_suspect, owner_pruned)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
-            for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard)}}
+            for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard,
+                         deleted_second)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -20,6 +20,7 @@
 #include "engine/local/rules/outers.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
+#include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
@@ -77,14 +78,40 @@ static void match_main_file(struct rules *r, const char *path,
     free(main_path);
 }
 
+/* A suspect directory may be a public one, so it holds back no content that is
+ * published already. */
+static void match_moved(struct rules *r, const char *path, bool is_directory,
+                        struct rules_match *m)
+{
+    if (m->is_moved && m->is_suspect && !is_directory) {
+        m->is_moved = !public_namesakes_has_content(r, path);
+    }
+    if (is_private(m)) {
+        moved_trace(r, path, is_directory);
+        return;
+    }
+    m->origin = NULL;
+    m->is_moved = moved_match(r, path, is_directory, m);
+    if (!m->is_moved && !is_directory) {
+        match_main_file(r, path, m);
+    }
+    m->length = strlen(path);
+    /* At a published path, only its changes can be held back. */
+    if (m->is_moved && state_is_published(r, path)) {
+        m->is_moved = false;
+        m->ignored = PRIVACY_SPARING;
+    }
+}
+
 static struct rules_match match_entry(struct rules *r, const char *path,
                                       bool is_directory)
 {
     struct rules_match m = match_directory(r, directories_parent(r, path));
     struct rules_match own = {0};
-
     /* No file is read below a directory that is withdrawn. */
-    if (m.ignored != PRIVACY_FIRM) {
+    const bool may_read = m.ignored != PRIVACY_FIRM;
+
+    if (may_read) {
         own = lines_match(r, path, is_directory);
     }
     m.is_wanted = own.is_wanted;
@@ -114,17 +141,8 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.is_secret = true;
         m.length = m.ignored != PRIVACY_NONE ? m.length : strlen(path);
     }
-    if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
-        m.is_moved = moved_match(r, path, is_directory, &m);
-        if (!m.is_moved && !is_directory) {
-            match_main_file(r, path, &m);
-        }
-        m.length = strlen(path);
-        /* At a published path, only its changes can be held back. */
-        if (m.is_moved && state_is_published(r, path)) {
-            m.is_moved = false;
-            m.ignored = PRIVACY_SPARING;
-        }
+    if (may_read) {
+        match_moved(r, path, is_directory, &m);
     }
     return m;
 }
@@ -272,6 +290,7 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 
     patterns_check_renamed(r, x->path);
     examine_unpublished(r, x, &f, &m);
+    f.is_moved &= !(is_directory && m.is_suspect); /* its files are judged */
     f.is_kept =
         S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
@@ -297,9 +316,11 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 
 enum leftout_cause rules_ask_empty(struct rules *r, const char *directory)
 {
-    return rules_judge(&(struct rules_facts){
-        .is_required = is_required(r, directory),
-        .is_bare = match(r, directory, true).is_traversed});
+    const struct rules_match m = match(r, directory, true);
+
+    return rules_judge(
+        &(struct rules_facts){.is_required = is_required(r, directory),
+                              .is_bare = m.is_traversed || m.is_moved});
 }
 
 enum leftout_cause rules_ask_outward(struct rules *r, const char *path)

@@ -108,6 +108,7 @@ void enclosing_open(struct rules *r)
         if (r->err.code == 0) {
             (void)enclosing_check(*o, &r->err);
         }
+        (*o)->rules->inner = r;
         o = &(*o)->next;
     }
     free(real);

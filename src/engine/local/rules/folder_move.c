@@ -40,21 +40,20 @@ static char *rebase(const struct rows_move *m, const char *path)
 }
 
 /* An entry that moves without its pattern leaves its origin. */
-static void add_moved(const struct rows_move *m, struct private_record *now,
-                      const struct private_entry *old)
+static void add_tie(const struct rows_move *m, struct private_entry *now,
+                    const struct private_entry *old, struct private_tie tie)
 {
-    struct private_entry h = *old;
-    char *owner = rebase(m, old->owner), *origin = NULL;
-    const bool has_owner_moved = strcmp(owner, old->owner) != 0;
-    const bool has_moved = strcmp(now->path, old->record->path) != 0;
+    char *owner = rebase(m, tie.owner), *origin = NULL;
+    const bool has_owner_moved = strcmp(owner, tie.owner) != 0;
+    const bool has_moved = strcmp(now->record->path, old->record->path) != 0;
 
-    if (has_owner_moved && old->origin != NULL) {
-        h.origin = origin = rebase(m, old->origin);
-    } else if (has_moved && !has_owner_moved && old->origin == NULL) {
-        h.origin = origin = mem_join(old->record->path, old->name);
+    if (has_owner_moved && tie.origin != NULL) {
+        tie.origin = origin = rebase(m, tie.origin);
+    } else if (has_moved && !has_owner_moved && tie.origin == NULL) {
+        tie.origin = origin = mem_join(old->record->path, old->name);
     }
-    h.owner = owner;
-    (void)private_record_add(now, &h);
+    tie.owner = owner;
+    (void)private_entry_add_tie(now, &tie);
     free(origin);
     free(owner);
 }
@@ -79,7 +78,12 @@ static void store_at(const struct folder_move *m,
         private_record_add_all(now, there->entries);
     }
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        add_moved(&m->rows, now, h);
+        struct private_entry bare = *h;
+
+        bare.ties = NULL;
+        for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
+            add_tie(&m->rows, private_record_add(now, &bare), h, *t);
+        }
     }
     private_record_store(m->batch, m->all, now, keeps_old ? NULL : old);
     private_record_free(now);

@@ -84,7 +84,7 @@ struct rules_match lines_match(struct rules *r, const char *path,
             hit.verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
                                            : PRIVACY_NONE;
 
-        if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
+        if (privacy != PRIVACY_NONE) {
             moved_remember(r, d, path, is_directory, &hit);
         }
         m.is_listed |=

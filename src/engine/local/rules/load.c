@@ -47,7 +47,7 @@ void rules_store_patterns(struct rules *r, bool is_whole)
         return;
     }
     if (sees_files) {
-        moved_take_from_outers(r);
+        (void)moved_records(r);
     }
     /* After a failed read, some old records may be unknown. */
     if (sees_files && r->err.code != P2P_EIO) {

@@ -4,8 +4,8 @@
  *
  * Each walk records what its patterns hide (private_records.h, moved_store.c).
  * An entry with a recorded name is held back if there is evidence that it is
- * the recorded one (moved_evidence.c), for as long as its pattern lasts
- * (moved_pattern.c). */
+ * the recorded one (moved_evidence.c), for as long as any pattern lasts that
+ * has hidden it (moved_pattern.c). */
 #ifndef P2P_ENGINE_RULES_MOVED_H
 #define P2P_ENGINE_RULES_MOVED_H
 
@@ -18,7 +18,7 @@ struct ignore_hit;
 struct private_records *moved_records(struct rules *r);
 
 /* Note that a line of `owner` hides this entry. */
-void moved_remember(struct rules *r, struct rules_directory *owner,
+void moved_remember(struct rules *r, const struct rules_directory *owner,
                     const char *path, bool is_directory,
                     const struct ignore_hit *hit);
 
@@ -27,8 +27,8 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m);
 
-/* Load the records, and add what the patterns of the enclosing folders have
- * hidden in this walk. */
-void moved_take_from_outers(struct rules *r);
+/* The same for an entry that is private anyway. It is only recorded, so that it
+ * stays private if that other cause ends. */
+void moved_trace(struct rules *r, const char *path, bool is_directory);
 
 #endif /* P2P_ENGINE_RULES_MOVED_H */

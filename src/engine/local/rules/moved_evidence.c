@@ -312,7 +312,7 @@ static bool fits_published_entry(const struct evidence *c)
 /* If the recorded entry is itself published with its old content, that content
  * proves nothing: its later changes must stay private. */
 static bool has_public_content(struct rules *r, const struct private_entry *h,
-                               const char *path, bool is_suspect)
+                               const char *path)
 {
     char *absolute = mem_join(h->record->path, h->name);
     const char *old_path = directories_inside(r, absolute);
@@ -320,7 +320,7 @@ static bool has_public_content(struct rules *r, const struct private_entry *h,
         state_is_in_previous(r, old_path != NULL ? old_path : path);
 
     free(absolute);
-    return !may_be_own && public_namesakes_has_content(r, path, is_suspect);
+    return !may_be_own && public_namesakes_has_content(r, path);
 }
 
 bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
@@ -330,15 +330,17 @@ bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
            strcmp(h->record->path, directories_parent(r, path)->absolute) == 0;
 }
 
-bool moved_evidence_find(struct rules *r, const struct private_records *all,
-                         struct private_entry *h, const char *path)
+enum moved_evidence moved_evidence_find(struct rules *r,
+                                        const struct private_records *all,
+                                        struct private_entry *h,
+                                        const char *path)
 {
     const struct rules_directory *d = directories_parent(r, path);
     struct evidence c = {.r = r, .all = all, .h = h, .record = h->record};
-    bool fits, has_own;
+    bool fits, has_own, has_content;
 
     if (h->has_ended || moved_evidence_is_at(r, h, path)) {
-        return !h->has_ended;
+        return h->has_ended ? EVIDENCE_NONE : EVIDENCE_FULL;
     }
     c.dir = directories_open_at(r, d->absolute);
     c.is_new_directory = directories_is_new(r, d);
@@ -346,14 +348,39 @@ bool moved_evidence_find(struct rules *r, const struct private_records *all,
     c.neighbours = sample_compare_at(c.dir, &h->record->neighbours);
     fits = state_is_in_previous(r, path) ? fits_published_entry(&c)
                                          : fits_new_entry(&c, d);
-    fd_close(c.dir);
     has_own = c.own.equal > 0;
+    /* Most entries of a wildcard have no sample of their own. */
+    has_content =
+        has_own || (fits && c.own.all == 0 && entries_in(&c, d)->equal > 0);
+    fd_close(c.dir);
     if (!fits || public_namesakes_has(r, all, path, has_own) ||
-        has_public_content(r, h, path, !has_own)) {
-        return false;
+        has_public_content(r, h, path)) {
+        return EVIDENCE_NONE;
     }
     h->is_found |= has_own;
-    return true;
+    return has_content ? EVIDENCE_FULL : EVIDENCE_OF_PLACE;
+}
+
+bool moved_evidence_has_stayed(struct rules *r,
+                               const struct private_records *all,
+                               const char *path)
+{
+    const char *name = plain_last_name(path);
+    const char *directory = directories_parent(r, path)->absolute;
+    const struct private_entry *own =
+        private_records_find(all->present, directory, name);
+    bool has;
+    int dir;
+
+    /* Only a private namesake could have taken its place. */
+    if (own == NULL || buf_length(&own->sample) == 0 ||
+        (map_get_text(all->names, name) == own && own->next_namesake == NULL)) {
+        return own != NULL;
+    }
+    dir = directories_open_at(r, directory);
+    has = sample_has_any(dir, &own->sample);
+    fd_close(dir);
+    return has;
 }
 
 /* At an entry's origin, the patterns alone decide. And each scan meets the same
@@ -369,10 +396,13 @@ struct private_entry *moved_evidence_list(struct rules *r,
     if (first == NULL) {
         return NULL;
     }
-    own =
-        private_records_find(all, directories_parent(r, path)->absolute, name);
-    if (own != NULL) {
-        return own->origin != NULL ? first : NULL;
+    own = private_records_find(all->present,
+                               directories_parent(r, path)->absolute, name);
+    if (own == NULL) {
+        return public_namesakes_is_current(r, all, path) ? NULL : first;
     }
-    return public_namesakes_is_current(r, all, path) ? NULL : first;
+    if (private_entry_has_moved(own)) {
+        return first;
+    }
+    return moved_evidence_has_stayed(r, all, path) ? NULL : first;
 }

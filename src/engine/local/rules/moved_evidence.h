@@ -15,8 +15,22 @@ struct private_entry *moved_evidence_list(struct rules *r,
 /* Whether `h`, which has the name of `path`, is recorded at that very path. */
 bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
                           const char *path);
+/* Whether a private entry is recorded at `path`, and no other has replaced it.
+ */
+bool moved_evidence_has_stayed(struct rules *r,
+                               const struct private_records *all,
+                               const char *path);
+
+enum moved_evidence {
+    EVIDENCE_NONE,
+    EVIDENCE_OF_PLACE, /* its directory fits, but its content does not */
+    EVIDENCE_FULL,
+};
+
 /* Whether the entry at `path` is `h`. Sets h->is_found. */
-bool moved_evidence_find(struct rules *r, const struct private_records *all,
-                         struct private_entry *h, const char *path);
+enum moved_evidence moved_evidence_find(struct rules *r,
+                                        const struct private_records *all,
+                                        struct private_entry *h,
+                                        const char *path);
 
 #endif /* P2P_ENGINE_RULES_MOVED_EVIDENCE_H */

@@ -13,17 +13,24 @@
 #include "util/map.h"
 #include "wire/ignore.h"
 
-/* Returns the line of `d` that excludes the path of `h`, or NULL. */
-static const char *find_line(const struct rules_directory *d,
-                             const struct private_entry *h)
+struct owner_search {
+    struct rules *r;
+    const struct private_entry *h;
+    struct private_tie *tie;
+};
+
+/* Returns the lines of `d` that exclude the path of the tie. Without any, its
+ * `line` is NULL. */
+static struct ignore_hit find_lines(const struct owner_search *s,
+                                    const struct rules_directory *d)
 {
-    const bool is_directory = h->type != PRIVATE_FILE;
+    const bool is_directory = s->h->type != PRIVATE_FILE;
     const struct ignore_hit hit =
-        ignore_find(d->patterns, h->inside, is_directory);
+        ignore_find(d->patterns, s->tie->inside, is_directory);
 
     return hit.verdict == IGNORE_EXCLUDED
-               ? hit.line
-               : replaced_lines_find(d, h->inside, is_directory).line;
+               ? hit
+               : replaced_lines_find(d, s->tie->inside, is_directory);
 }
 
 static bool has_file(const struct rules_directory *d)
@@ -31,9 +38,9 @@ static bool has_file(const struct rules_directory *d)
     return d->text != NULL && !d->is_remembered;
 }
 
-static bool has_path(const struct private_entry *h)
+static bool has_path(const struct private_tie *tie)
 {
-    return *h->owner != '\0' && strstr(h->owner, "//") == NULL;
+    return *tie->owner != '\0' && strstr(tie->owner, "//") == NULL;
 }
 
 /* Returns the directory at the owner's path, with its patterns. */
@@ -56,70 +63,98 @@ static const struct rules_directory *load_owner(struct rules *r,
 
 /* Whether `d` is the owner after a move or a copy, whatever its patterns are.
  */
-static bool is_successor(struct rules *r, const struct private_entry *h,
+static bool is_successor(const struct owner_search *s,
                          const struct rules_directory *d)
 {
-    const bool is_foreign = directories_inside(r, h->owner) == NULL;
+    struct rules *r = s->r;
+    const bool is_foreign = directories_inside(r, s->tie->owner) == NULL;
     const bool is_new = d == r->root ? is_foreign && !rules_were_stored(r)
                                      : directories_is_new(r, d);
 
-    return is_new && d->text != NULL && lastnested_is_same(r, h->owner, d);
+    return is_new && d->text != NULL && lastnested_is_same(r, s->tie->owner, d);
 }
 
-/* The lines of a lost file do not count, since a directory may have inherited
- * them by mistake. */
-static bool has_written_line(const struct rules_directory *d,
-                             const struct private_entry *h)
+/* Whether `d` has the lines of the tie. Other lines that match count only at
+ * the owner's path. Those of a lost file do not count, since a directory may
+ * have inherited them by mistake. */
+static bool has_written_lines(const struct owner_search *s,
+                              const struct rules_directory *d)
 {
-    return !d->is_remembered && find_line(d, h) != NULL;
+    const struct ignore_hit hit = find_lines(s, d);
+
+    return !d->is_remembered && hit.line != NULL &&
+           (s->tie->lines_sum == 0 || s->tie->lines_sum == hit.lines_sum ||
+            strcmp(d->absolute, s->tie->owner) == 0);
 }
 
-/* Another directory may have taken the owner's name. */
-static bool is_at_its_path(struct rules *r, const struct private_entry *h)
+/* Returns the owner if it is still at its path, or NULL. Another directory may
+ * have taken its name. */
+static const struct rules_directory *find_at_path(const struct owner_search *s)
 {
-    return strcmp(h->owner, r->top) == 0 ||
-           has_written_line(load_owner(r, h->owner), h) ||
-           lastnested_is_in_place(r, h->owner);
+    const char *path = s->tie->owner;
+    const struct rules_directory *d =
+        has_path(s->tie) ? load_owner(s->r, path) : NULL;
+    const bool is_owner =
+        d != NULL && (d == s->r->root || has_written_lines(s, d) ||
+                      lastnested_is_in_place(s->r, path));
+
+    return is_owner ? d : NULL;
 }
 
-/* Returns the directory that has the pattern of `h` or has dropped it, or NULL
- * if that is unknown. */
-static const struct rules_directory *
-find_owner(struct rules *r, const struct private_entry *h, const char *path)
+/* Returns the directory that has the patterns of the tie or has dropped them,
+ * or NULL if that is unknown. `parent` is the entry's present directory. */
+static const struct rules_directory *find_owner(const struct owner_search *s,
+                                                struct rules_directory *parent)
 {
-    const struct rules_directory *owner = NULL, *successor = NULL;
+    const struct rules_directory *owner, *successor = NULL;
+    const bool is_new_file = has_file(patterns_load(s->r, parent)) &&
+                             directories_is_new(s->r, parent);
 
-    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
-         d = d->parent) {
-        if (has_written_line(patterns_load(r, d), h)) {
+    for (struct rules_directory *d = parent; d != NULL; d = d->parent) {
+        if (has_written_lines(s, patterns_load(s->r, d))) {
             return d;
         }
-        successor = is_successor(r, h, d) ? d : successor;
+        successor = is_successor(s, d) ? d : successor;
     }
-    if (has_path(h) && is_at_its_path(r, h)) {
-        owner = load_owner(r, h->owner);
-    }
+    owner = find_at_path(s);
     /* The owner still has the pattern, so the entry's directory was moved out
      * of it, however much its new parent resembles the owner. */
-    if (owner != NULL && find_line(owner, h) != NULL &&
-        !directories_exists(r, h->record->path)) {
+    if (owner != NULL && find_lines(s, owner).line != NULL &&
+        !directories_exists(s->r, s->h->record->path)) {
         return owner;
+    }
+    /* An entry that lay beside the .p2pignore shows where that has gone. */
+    if (owner == NULL && strchr(s->tie->inside, '/') == NULL && is_new_file) {
+        return parent;
     }
     return successor != NULL ? successor : owner;
 }
 
-bool moved_pattern_find(struct rules *r, const struct private_entry *h,
-                        const char *path, struct moved_pattern *out)
+/* Make `d` the owner. Returns false if the patterns have ended there. */
+static bool set_owner(const struct owner_search *s,
+                      const struct rules_directory *d, const char **line)
 {
-    const struct rules_directory *d =
-        *h->inside != '\0' ? find_owner(r, h, path) : NULL;
+    const struct ignore_hit hit = find_lines(s, d);
 
-    if (d == NULL) {
-        *out = (struct moved_pattern){h->owner, NULL};
-        return true;
+    s->tie->owner = d->absolute;
+    if (hit.line != NULL && !d->is_remembered) {
+        s->tie->lines_sum = hit.lines_sum;
     }
-    *out = (struct moved_pattern){d->absolute, find_line(d, h)};
-    return out->line != NULL || !has_file(d);
+    *line = hit.line;
+    return hit.line != NULL || !has_file(d);
+}
+
+bool moved_pattern_find(struct rules *r, const struct private_entry *h,
+                        const char *path, struct private_tie *tie,
+                        const char **line)
+{
+    const struct owner_search s = {r, h, tie};
+    const struct rules_directory *d =
+        *tie->inside != '\0' ? find_owner(&s, directories_parent(r, path))
+                             : NULL;
+
+    *line = NULL;
+    return d == NULL || set_owner(&s, d, line);
 }
 
 /* Returns the new directories with patterns that the finished walk has met. */
@@ -142,34 +177,33 @@ static const struct map *list_new_owners(struct rules *r)
 /* Returns the directory that the owner has become, or NULL. It has the pattern
  * still, or else the owner's files. */
 static const struct rules_directory *
-find_new_owner(struct rules *r, const struct private_entry *h)
+find_new_owner(const struct owner_search *s)
 {
     const struct rules_directory *d, *successor = NULL;
     size_t cursor = 0;
 
-    while ((d = map_next(list_new_owners(r), &cursor, NULL, NULL)) != NULL) {
-        if (has_written_line(d, h)) {
+    while ((d = map_next(list_new_owners(s->r), &cursor, NULL, NULL)) != NULL) {
+        if (has_written_lines(s, d)) {
             return d;
         }
-        successor = is_successor(r, h, d) ? d : successor;
+        successor = is_successor(s, d) ? d : successor;
     }
     return successor;
 }
 
-bool moved_pattern_follow(struct rules *r, struct private_entry *h)
+bool moved_pattern_follow(struct rules *r, const struct private_entry *h,
+                          struct private_tie *tie)
 {
+    const struct owner_search s = {r, h, tie};
     const struct rules_directory *d;
 
-    if (directories_inside(r, h->owner) == NULL) {
+    if (directories_inside(r, tie->owner) == NULL) {
         return true;
     }
-    d = has_path(h) && is_at_its_path(r, h) ? load_owner(r, h->owner)
-                                            : find_new_owner(r, h);
-    if (d == NULL) {
-        h->owner =
-            has_path(h) ? lastnested_departed_name(r, h->owner) : h->owner;
-        return true;
+    d = find_at_path(&s);
+    d = d != NULL ? d : find_new_owner(&s);
+    if (d == NULL && has_path(tie)) {
+        tie->owner = lastnested_departed_name(r, tie->owner);
     }
-    h->owner = d->absolute;
-    return find_line(d, h) != NULL || !has_file(d);
+    return d == NULL || set_owner(&s, d, &(const char *){NULL});
 }

@@ -7,18 +7,15 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
-/* The strings last as long as the rules. */
-struct moved_pattern {
-    const char *owner; /* where it is now; as in struct private_entry */
-    const char *line;  /* NULL if it was not found */
-};
-
-/* Returns false if the pattern of `h`, which is at `path` now, has ended. */
+/* Update the owner and the checksum of `tie`, which belongs to `h`, an entry
+ * that is at `path` now. Returns false if its patterns have ended. `*line` gets
+ * one of them, or NULL. The strings last as long as the rules. */
 bool moved_pattern_find(struct rules *r, const struct private_entry *h,
-                        const char *path, struct moved_pattern *out);
+                        const char *path, struct private_tie *tie,
+                        const char **line);
 
-/* Update the owner of `h` after a walk, which may have met that directory under
- * a new name. Returns false if the pattern has ended. */
-bool moved_pattern_follow(struct rules *r, struct private_entry *h);
+/* The same after a walk, which may have met the owner under a new name. */
+bool moved_pattern_follow(struct rules *r, const struct private_entry *h,
+                          struct private_tie *tie);
 
 #endif /* P2P_ENGINE_RULES_MOVED_PATTERN_H */

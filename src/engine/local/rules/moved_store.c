@@ -18,7 +18,7 @@
 struct record_update {
     struct rules *r;
     struct private_records *all;
-    bool is_search;
+    bool is_whole, is_search;
 };
 
 /* Note where the patterns are now, and write the record. An entry at its origin
@@ -31,8 +31,11 @@ static void store(const struct record_update *u, struct private_record *record,
 
     while (u->is_search &&
            (h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
-        if (h->origin != NULL || record->has_departed) {
-            h->has_ended |= h->is_found || !moved_pattern_follow(u->r, h);
+        for (struct private_tie *t = h->ties; t != NULL; t = t->next) {
+            if (t->origin != NULL || record->has_departed) {
+                t->has_ended |=
+                    h->is_found || !moved_pattern_follow(u->r, h, t);
+            }
         }
     }
     private_record_store(u->r->batch, u->all, record, old);
@@ -95,43 +98,69 @@ static void store_departed(const struct record_update *u, int dir,
     private_record_free(departed);
 }
 
+/* Whether a tie that the walk has not renewed stays recorded. Updates it. */
+static bool lasts(const struct record_update *u, const struct private_entry *h,
+                  struct private_tie *tie)
+{
+    const char *inside = directories_inside(u->r, h->record->path);
+    char *path =
+        *inside != '\0' ? mem_join(inside, h->name) : mem_strdup(h->name);
+    const bool has_pattern =
+        moved_pattern_find(u->r, h, path, tie, &(const char *){NULL});
+
+    free(path);
+    return has_pattern;
+}
+
 /* Whether an entry that the walk has not met stays recorded. The walk may have
  * skipped it. */
 static bool stays(const struct record_update *u, int dir,
                   const struct private_entry *h)
 {
-    const char *inside = directories_inside(u->r, h->record->path);
-    char *path;
-    bool has_pattern;
-
-    if (h->has_ended || (u->is_search && !private_entry_exists(h, dir))) {
-        return false;
-    }
-    if (h->type == PRIVATE_NEITHER) {
-        return is_private_name(u->all, h->name);
-    }
-    path = *inside != '\0' ? mem_join(inside, h->name) : mem_strdup(h->name);
-    has_pattern = moved_pattern_find(u->r, h, path, &(struct moved_pattern){0});
-    free(path);
-    return has_pattern || !u->is_search;
+    return !h->has_ended && (!u->is_search || private_entry_exists(h, dir));
 }
 
-/* `old` has the entries or the namesakes of the stored record, and `met` the
- * same kind of `now`. */
-static void take_over(const struct record_update *u, int dir,
-                      struct private_record *now, const struct map *met,
-                      const struct map *old)
+static void take_entries(const struct record_update *u, int dir,
+                         struct private_record *now, const struct map *old)
 {
     const struct private_entry *h;
     size_t cursor = 0;
 
     while ((h = map_next(old, &cursor, NULL, NULL)) != NULL) {
-        struct private_entry *same = map_get_text(met, h->name);
+        struct private_entry *same = map_get_text(now->entries, h->name);
+        struct private_entry bare = *h;
+
+        if (same != NULL) {
+            sample_copy(&same->sample, &h->sample);
+        } else if (!stays(u, dir, h)) {
+            continue;
+        }
+        bare.ties = NULL;
+        for (struct private_tie *t = h->ties; t != NULL; t = t->next) {
+            const bool is_renewed =
+                same != NULL && private_entry_find_tie(same, t) != NULL;
+
+            if (!t->has_ended && !is_renewed &&
+                (!u->is_search || lasts(u, h, t))) {
+                (void)private_entry_add_tie(private_record_add(now, &bare), t);
+            }
+        }
+    }
+}
+
+static void take_namesakes(const struct record_update *u, int dir,
+                           struct private_record *now, const struct map *old)
+{
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(old, &cursor, NULL, NULL)) != NULL) {
+        struct private_entry *same = map_get_text(now->namesakes, h->name);
 
         if (same != NULL) {
             sample_copy(&same->sample, &h->sample);
         } else if (map_get_text(now->entries, h->name) == NULL &&
-                   stays(u, dir, h)) {
+                   is_private_name(u->all, h->name) && stays(u, dir, h)) {
             (void)private_record_add(now, h);
         }
     }
@@ -148,8 +177,8 @@ static void store_directory(const struct record_update *u,
     }
     if (old != NULL) {
         private_record_copy_sample(now, old);
-        take_over(u, dir, now, now->entries, old->entries);
-        take_over(u, dir, now, now->namesakes, old->namesakes);
+        take_entries(u, dir, now, old->entries);
+        take_namesakes(u, dir, now, old->namesakes);
         /* A file that has become private is no longer a neighbour. */
         if (map_count(now->entries) > map_count(old->entries)) {
             now->mtime_ns = 0;
@@ -196,15 +225,16 @@ static bool has_moved_entry(const struct private_record *record)
 
     do {
         h = map_next(record->entries, &cursor, NULL, NULL);
-    } while (h != NULL && h->origin == NULL);
+    } while (h != NULL && !private_entry_has_moved(h));
     return h != NULL;
 }
 
 /* A walk of a part of the folder leaves the other records alone, unless their
  * directory is gone, or the owner of a moved entry may have been renamed. */
-static bool needs_update(const struct rules *r,
+static bool needs_update(const struct record_update *u,
                          const struct private_record *old)
 {
+    const struct rules *r = u->r;
     const char *inside = directories_inside(r, old->path);
 
     if (inside == NULL) {
@@ -231,7 +261,7 @@ static void revise_records(const struct record_update *u)
     }
     for (cursor = 0;
          (old = map_next(u->all->present, &cursor, NULL, NULL)) != NULL;) {
-        if (needs_update(u->r, old)) {
+        if (needs_update(u, old)) {
             (void)private_record_get(u->all->met, old->path);
         }
     }
@@ -240,7 +270,7 @@ static void revise_records(const struct record_update *u)
 void moved_store(struct rules *r, struct private_records *all, bool is_whole,
                  bool is_search)
 {
-    const struct record_update u = {r, all, is_search};
+    const struct record_update u = {r, all, is_whole, is_search};
     struct private_record *now;
     size_t cursor = 0;
 

@@ -49,8 +49,11 @@ static void free_entry(void *entry)
 {
     struct private_entry *h = entry;
 
+    for (struct private_tie *tie = h->ties, *next; tie != NULL; tie = next) {
+        next = tie->next;
+        free(tie);
+    }
     buf_close(&h->sample);
-    free(h->strings);
     free(h);
 }
 
@@ -87,20 +90,59 @@ static const char *append(char **end, const char *text)
     return start;
 }
 
-static void copy_strings(struct private_entry *to,
-                         const struct private_entry *from)
+static const char *or_empty(const char *text)
 {
-    const char *owner = from->owner != NULL ? from->owner : "";
-    const char *inside = from->inside != NULL ? from->inside : "";
-    const char *origin = from->origin != NULL ? from->origin : "";
-    char *end = mem_alloc(strlen(from->name) + strlen(owner) + strlen(inside) +
-                          strlen(origin) + 4);
+    return text != NULL ? text : "";
+}
 
-    to->strings = end;
-    to->name = append(&end, from->name);
-    to->owner = append(&end, owner);
-    to->inside = append(&end, inside);
-    to->origin = from->origin != NULL ? append(&end, origin) : NULL;
+struct private_tie *private_entry_find_tie(const struct private_entry *h,
+                                           const struct private_tie *like)
+{
+    struct private_tie *tie = h->ties;
+
+    while (tie != NULL && (strcmp(tie->owner, or_empty(like->owner)) != 0 ||
+                           strcmp(tie->inside, or_empty(like->inside)) != 0)) {
+        tie = tie->next;
+    }
+    return tie;
+}
+
+/* The strings lie behind the copy. */
+struct private_tie *private_entry_add_tie(struct private_entry *h,
+                                          const struct private_tie *tie)
+{
+    const char *owner = or_empty(tie->owner), *inside = or_empty(tie->inside);
+    struct private_tie *copy = private_entry_find_tie(h, tie), **last;
+    char *end;
+
+    if (copy != NULL) {
+        return copy;
+    }
+    copy = mem_alloc(sizeof *copy + strlen(owner) + strlen(inside) +
+                     strlen(or_empty(tie->origin)) + 3);
+    end = (char *)(copy + 1);
+    *copy = (struct private_tie){.lines_sum = tie->lines_sum,
+                                 .is_wildcard = tie->is_wildcard};
+    copy->owner = append(&end, owner);
+    copy->inside = append(&end, inside);
+    copy->origin = tie->origin != NULL ? append(&end, tie->origin) : NULL;
+    h->is_wildcard = tie->is_wildcard && (h->ties == NULL || h->is_wildcard);
+    last = &h->ties;
+    while (*last != NULL) {
+        last = &(*last)->next;
+    }
+    *last = copy;
+    return copy;
+}
+
+bool private_entry_has_moved(const struct private_entry *h)
+{
+    const struct private_tie *tie = h->ties;
+
+    while (tie != NULL && tie->origin == NULL) {
+        tie = tie->next;
+    }
+    return tie != NULL;
 }
 
 static struct map *map_for(const struct private_record *record,
@@ -114,17 +156,22 @@ struct private_entry *private_record_add(struct private_record *record,
 {
     struct private_entry *h = map_get_text(map_for(record, entry), entry->name);
 
-    if (h != NULL) {
-        return h;
+    if (h == NULL) {
+        h = mem_alloc(sizeof *h + strlen(entry->name) + 1);
+        *h = (struct private_entry){
+            .name = append(&(char *){(char *)(h + 1)}, entry->name),
+            .type = entry->type,
+            .is_suspect = entry->is_suspect,
+            .record = record};
+        buf_init(&h->sample, PACK_MAX);
+        sample_copy(&h->sample, &entry->sample);
+        (void)map_put_text(map_for(record, h), h->name, h);
     }
-    h = mem_alloc(sizeof *h);
-    *h = (struct private_entry){.type = entry->type,
-                                .is_wildcard = entry->is_wildcard,
-                                .record = record};
-    copy_strings(h, entry);
-    buf_init(&h->sample, PACK_MAX);
-    sample_copy(&h->sample, &entry->sample);
-    (void)map_put_text(map_for(record, h), h->name, h);
+    for (const struct private_tie *t = entry->ties; t != NULL; t = t->next) {
+        if (!t->has_ended) {
+            (void)private_entry_add_tie(h, t);
+        }
+    }
     return h;
 }
 
@@ -240,6 +287,37 @@ static int compare_names(const void *a, const void *b)
     return strcmp((*left)->name, (*right)->name);
 }
 
+static size_t count_ties(const struct private_entry *h)
+{
+    size_t count = 0;
+
+    for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
+        count += !t->has_ended;
+    }
+    return count;
+}
+
+/* An owner that equals `*owner`, the previous one, is packed as NULL. */
+static void pack_entry(const struct private_entry *h, const char **owner,
+                       struct buf *out)
+{
+    pack_text(out, h->name);
+    pack_number(out, h->type);
+    pack_number(out, h->is_suspect);
+    pack_bytes(out, buf_head(&h->sample), buf_length(&h->sample));
+    pack_number(out, count_ties(h));
+    for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
+        if (!t->has_ended) {
+            pack_text(out, text_equal(t->owner, *owner) ? NULL : t->owner);
+            pack_text(out, t->inside);
+            pack_text(out, t->origin);
+            pack_number(out, t->lines_sum);
+            pack_number(out, t->is_wildcard);
+            *owner = t->owner;
+        }
+    }
+}
+
 /* Returns a checksum of the names. */
 static uint32_t pack_entries(const struct map *entries, struct buf *out)
 {
@@ -252,21 +330,13 @@ static uint32_t pack_entries(const struct map *entries, struct buf *out)
 
     while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
         sorted[count] = h;
-        count += !h->has_ended;
+        count +=
+            !h->has_ended && (h->type == PRIVATE_NEITHER || count_ties(h) > 0);
     }
     qsort(sorted, count, sizeof(struct private_entry *), compare_names);
     for (size_t i = 0; i < count; i++) {
-        h = sorted[i];
-        pack_text(out, h->name);
-        pack_number(out, h->type);
-        pack_number(out, h->is_wildcard);
-        /* NULL stands for the owner of the previous entry. */
-        pack_text(out, text_equal(h->owner, owner) ? NULL : h->owner);
-        pack_text(out, h->inside);
-        pack_text(out, h->origin);
-        pack_bytes(out, buf_head(&h->sample), buf_length(&h->sample));
-        owner = h->owner;
-        sum = crc32c(sum, h->name, strlen(h->name) + 1);
+        pack_entry(sorted[i], &owner, out);
+        sum = crc32c(sum, sorted[i]->name, strlen(sorted[i]->name) + 1);
     }
     free(sorted);
     return sum;
@@ -326,10 +396,11 @@ static struct private_entry *add_indexed(struct private_records *all,
 {
     struct map *index =
         entry->type == PRIVATE_NEITHER ? all->public_names : all->names;
-    struct private_entry *h = map_get_text(map_for(record, entry), entry->name);
+    const bool is_new =
+        map_get_text(map_for(record, entry), entry->name) == NULL;
+    struct private_entry *h = private_record_add(record, entry);
 
-    if (h == NULL) {
-        h = private_record_add(record, entry);
+    if (is_new) {
         h->next_namesake = map_put_text(index, h->name, h);
     }
     return h;
@@ -342,19 +413,19 @@ struct private_entry *private_records_add(struct private_records *all,
     return add_indexed(all, private_record_get(all->present, directory), entry);
 }
 
-const struct private_entry *private_records_note(struct private_records *all,
-                                                 const char *directory,
-                                                 const struct private_entry *h)
+struct private_entry *private_records_note(struct private_records *all,
+                                           const char *directory,
+                                           const struct private_entry *h)
 {
     (void)map_put_text(all->other_names, h->name, all);
     return private_record_add(private_record_get(all->met, directory), h);
 }
 
-struct private_entry *private_records_find(const struct private_records *all,
+struct private_entry *private_records_find(const struct map *records,
                                            const char *directory,
                                            const char *name)
 {
-    const struct private_record *record = map_get_text(all->present, directory);
+    const struct private_record *record = map_get_text(records, directory);
 
     return record != NULL ? map_get_text(record->entries, name) : NULL;
 }
@@ -367,12 +438,28 @@ static void unpack_sample(struct unpack *u, struct buf *out)
     (void)buf_append(out, bytes, size);
 }
 
+/* `tie` has the owner of the previous one. */
+static void unpack_ties(struct unpack *u, struct private_entry *h,
+                        struct private_tie *tie)
+{
+    for (uint64_t left = unpack_number(u); left > 0 && !u->has_failed; left--) {
+        const char *owner = unpack_text(u);
+
+        tie->owner = owner != NULL ? owner : tie->owner;
+        tie->inside = unpack_text(u);
+        tie->origin = unpack_text(u);
+        tie->lines_sum = unpack_number(u);
+        tie->is_wildcard = unpack_number(u) != 0;
+        (void)private_entry_add_tie(h, tie);
+    }
+}
+
 /* Returns false if the row is malformed. */
 static bool unpack_record(struct private_records *all,
                           struct private_record *record, struct unpack u)
 {
     const uint64_t first = unpack_number(&u);
-    struct private_entry h = {0};
+    struct private_tie tie = {0};
 
     if (record->has_departed) {
         record->sought_levels = (unsigned)first;
@@ -382,19 +469,16 @@ static bool unpack_record(struct private_records *all,
     record->ctime_ns = (int64_t)unpack_number(&u);
     unpack_sample(&u, &record->neighbours);
     while (u.left > 0 && !u.has_failed) {
-        const char *owner;
+        struct private_entry h = {.name = unpack_text(&u)}, *added;
 
-        h.name = unpack_text(&u);
         h.type = (enum private_type)unpack_number(&u);
-        h.is_wildcard = unpack_number(&u) != 0;
-        owner = unpack_text(&u);
-        h.owner = owner != NULL ? owner : h.owner;
-        h.inside = unpack_text(&u);
-        h.origin = unpack_text(&u);
-        if (h.name == NULL || h.owner == NULL || h.inside == NULL) {
+        h.is_suspect = unpack_number(&u) != 0;
+        if (h.name == NULL) {
             return false;
         }
-        unpack_sample(&u, &add_indexed(all, record, &h)->sample);
+        added = add_indexed(all, record, &h);
+        unpack_sample(&u, &added->sample);
+        unpack_ties(&u, added, &tie);
     }
     return !u.has_failed;
 }

@@ -29,23 +29,32 @@ enum private_type {
     PRIVATE_NEITHER
 };
 
+/* Ties an entry to the patterns of one .p2pignore that have hidden it. */
+struct private_tie {
+    struct private_tie *next;
+    /* The "owner" is the directory of that file: its path, or its
+     * lastnested_departed_name(). The patterns matched the path `inside` below
+     * it. In a record, both are "" if no pattern is known. */
+    const char *owner, *inside;
+    const char *origin; /* where they matched; NULL: at the entry's path */
+    uint64_t lines_sum; /* as in struct ignore_hit; 0 if unknown */
+    bool is_wildcard;   /* none of them spells out the entry's name */
+    bool has_ended;     /* it will not be stored */
+};
+
 struct private_entry {
     const char *name;
     enum private_type type;
-    bool is_wildcard; /* the pattern does not spell out its name */
-    /* The "owner" is the directory whose .p2pignore has the pattern: its path,
-     * or its lastnested_departed_name(). The pattern matched the path `inside`
-     * below it. In a record, both are "" if no pattern is known. */
-    const char *owner, *inside;
-    const char *origin; /* where it was first matched; NULL: at this path */
-    struct buf sample;  /* of its files, relative to its directory */
+    bool is_suspect; /* it was held back without the recorded content */
+    struct private_tie *ties; /* it is private until all have ended */
+    struct buf sample;        /* of its files, relative to its directory */
 
     /* Not stored. */
     struct private_record *record;
     struct private_entry *next_namesake;
-    bool is_found;  /* this walk has met its content at another path */
-    bool has_ended; /* it is no longer private, and will not be stored */
-    char *strings;  /* holds those above, in an entry of a record */
+    bool is_wildcard; /* all its ties are */
+    bool is_found;    /* this walk has met its content at another path */
+    bool has_ended;   /* it is no longer private, and will not be stored */
 };
 
 struct private_record {
@@ -94,12 +103,12 @@ void private_records_free(struct private_records *all); /* NULL is allowed */
 struct private_entry *private_records_add(struct private_records *all,
                                           const char *directory,
                                           const struct private_entry *entry);
-/* Add a copy of `h` to `met`, and return it. */
-const struct private_entry *private_records_note(struct private_records *all,
-                                                 const char *directory,
-                                                 const struct private_entry *h);
-/* Returns the private entry `name` of a present record, or NULL. */
-struct private_entry *private_records_find(const struct private_records *all,
+/* The same for `met`. */
+struct private_entry *private_records_note(struct private_records *all,
+                                           const char *directory,
+                                           const struct private_entry *h);
+/* Returns the private entry `name` in a map of records by path, or NULL. */
+struct private_entry *private_records_find(const struct map *records,
                                            const char *directory,
                                            const char *name);
 
@@ -108,8 +117,8 @@ void private_record_free(void *record);
 /* Returns the record of `path` in a map by path, and adds it if necessary. */
 struct private_record *private_record_get(struct map *records,
                                           const char *path);
-/* Add a copy of `entry`, unless there is one of that name. Returns the record's
- * entry. */
+/* Add a copy of `entry`. If there is one of that name, it only gets the ties
+ * that it lacks. Returns the record's entry. */
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry);
 /* The same for each value of a map. */
@@ -127,6 +136,14 @@ void private_record_store(struct profiledb_batch *batch,
                           const struct private_record *record,
                           const struct private_record *old);
 
+/* Returns the tie of `h` that has the owner and path of `like`, or NULL. */
+struct private_tie *private_entry_find_tie(const struct private_entry *h,
+                                           const struct private_tie *like);
+/* Add a copy of `tie` unless it has that one. Returns the entry's tie. */
+struct private_tie *private_entry_add_tie(struct private_entry *h,
+                                          const struct private_tie *tie);
+/* Whether any of its patterns matched at another path. */
+bool private_entry_has_moved(const struct private_entry *h);
 /* Whether `dir`, which may be -1, has the entry, or cannot be searched. */
 bool private_entry_exists(const struct private_entry *h, int dir);
 /* Returns false if `dir` lacks the entry. */

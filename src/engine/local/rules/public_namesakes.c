@@ -4,7 +4,6 @@
 #include "engine/local/rules/public_namesakes.h"
 
 #include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -15,7 +14,6 @@
 #include "engine/local/store/leaves.h"
 #include "util/fd.h"
 #include "util/map.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
 static bool has_no_content(int dir, const struct private_entry *h)
@@ -108,7 +106,7 @@ static const struct map *index_previous(struct rules *r)
     return r->published_roots;
 }
 
-static bool has_file_content(struct rules *r, const char *path)
+bool public_namesakes_has_content(struct rules *r, const char *path)
 {
     struct stat status;
     const int fd = beneath_open_file(r->fd, path, O_RDONLY, &status);
@@ -121,33 +119,4 @@ static bool has_file_content(struct rules *r, const char *path)
 
     fd_close(fd);
     return has;
-}
-
-static bool has_directory_content(struct rules *r, const char *path)
-{
-    const struct rules_directory *parent = directories_parent(r, path);
-    const int dir = directories_open_at(r, parent->absolute);
-    unsigned all = 0, published = 0;
-    const char *below;
-    struct buf sample;
-
-    buf_init(&sample, PACK_MAX);
-    sample_take_entry(dir, plain_last_name(path), &sample);
-    for (struct unpack u = sample_unpack(&sample);
-         (below = sample_next_path(&u)) != NULL; all++) {
-        char *file = mem_printf("%.*s%s", (int)parent->prefix, path, below);
-
-        published += has_file_content(r, file);
-        free(file);
-    }
-    buf_close(&sample);
-    fd_close(dir);
-    return 2 * published > all;
-}
-
-bool public_namesakes_has_content(struct rules *r, const char *path,
-                                  bool takes_directory)
-{
-    return takes_directory ? has_directory_content(r, path)
-                           : has_file_content(r, path);
 }

@@ -17,9 +17,7 @@ bool public_namesakes_is_current(struct rules *r,
 bool public_namesakes_has(struct rules *r, const struct private_records *all,
                           const char *path, bool needs_move);
 /* Whether it is a file whose content the previous version has, under any name.
- * With `takes_directory`, a directory counts if most of its sampled files do.
  */
-bool public_namesakes_has_content(struct rules *r, const char *path,
-                                  bool takes_directory);
+bool public_namesakes_has_content(struct rules *r, const char *path);
 
 #endif /* P2P_ENGINE_RULES_PUBLIC_NAMESAKES_H */

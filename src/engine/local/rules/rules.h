@@ -45,8 +45,8 @@ struct rules_facts {
     enum rules_privacy ignored;
     bool is_uncertain; /* ignored only because its name is not UTF-8 */
     bool is_moved;     /* it was ignored before a directory above it moved */
-    /* A directory that only a wildcard '!' lets through, with nothing published
-     * below it. */
+    /* A directory with nothing published below it, which was entered only for
+     * a wildcard '!' or to judge each file. */
     bool is_bare;
     bool is_unpublished; /* a served file that somebody took off the list */
 

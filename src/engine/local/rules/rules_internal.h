@@ -27,6 +27,7 @@ struct rules_match {
     /* With `is_moved`: where it was hidden ("" if unknown), and by which line
      * if that is known. */
     const char *origin, *line;
+    bool is_suspect;     /* as in struct private_entry */
     bool is_unpublished; /* instead, it resembles an unpublished file */
     /* Set if it would not be private on the computer that a .p2pignore came
      * from. Then it is private only if it was made here. */
@@ -117,6 +118,7 @@ struct rules {
     bool has_gaps;      /* the walk could not look at everything */
     bool has_arrivals;  /* it skipped an entry that is still being written */
     struct rules_outer *outers;
+    struct rules *inner; /* of an outer: records what its patterns hide */
     struct unpublished_files *unpublished; /* or NULL */
     struct rules_rows replaced;            /* replaced_lines.c */
     struct map *arrived; /* arrived_files.c: item -> set of paths */

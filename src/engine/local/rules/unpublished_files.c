@@ -41,12 +41,13 @@ static bool may_exist(const char *path, struct stat *status)
 
 /* ---- Loading ------------------------------------------------------------- */
 
-/* A file that no scan has sampled yet is known by its size and mtime. One that
- * is missing is sought until its served directory has been read as a whole. */
+/* A missing file is sought until its served directory has been read as a whole.
+ */
 static void add_listed(const struct rules *r, struct unpublished_file *f)
 {
     const int64_t stamp[] = {(int64_t)f->size, f->mtime_ns};
-    const struct private_entry h = {.name = plain_last_name(f->path)};
+    const struct private_entry h = {.name = plain_last_name(f->path),
+                                    .ties = &(struct private_tie){0}};
     char *directory = directory_of(f);
     struct stat status;
 
@@ -73,8 +74,8 @@ static void end_unlisted(const struct unpublished *list,
     while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
         char *path = mem_join(record->path, h->name);
 
-        h->has_ended =
-            h->origin == NULL && map_get_text(list->files, path) == NULL;
+        h->has_ended = !private_entry_has_moved(h) &&
+                       map_get_text(list->files, path) == NULL;
         free(path);
     }
 }
@@ -120,8 +121,8 @@ static bool is_unchanged_form(const struct unpublished_files *u,
                               const struct treewalk_entry *x)
 {
     char *directory = directory_of(f);
-    const struct private_entry *h =
-        private_records_find(u->records, directory, plain_last_name(f->path));
+    const struct private_entry *h = private_records_find(
+        u->records->present, directory, plain_last_name(f->path));
     struct stat status;
 
     free(directory);
@@ -145,7 +146,8 @@ static bool has_evidence(struct rules *r, const struct treewalk_entry *x,
     while (f != NULL && !is_unchanged_form(u, f, x)) {
         f = f->next_of_stamp;
     }
-    while (h != NULL && !moved_evidence_find(r, u->records, h, x->path)) {
+    while (h != NULL &&
+           moved_evidence_find(r, u->records, h, x->path) == EVIDENCE_NONE) {
         h = h->next_namesake;
     }
     return f != NULL || h != NULL;
@@ -156,7 +158,8 @@ enum unpublished_match unpublished_files_match(struct rules *r,
                                                bool is_left_out)
 {
     struct unpublished_files *u = r->unpublished;
-    struct private_entry h = {.name = x->name};
+    struct private_tie tie = {0};
+    const struct private_entry h = {.name = x->name, .ties = &tie};
     struct unpublished_file *f;
     struct storage_stamp stamp;
     bool is_inferred;
@@ -178,7 +181,7 @@ enum unpublished_match unpublished_files_match(struct rules *r,
     if (f == NULL && !is_inferred) {
         return UNPUBLISHED_NONE;
     }
-    h.origin = f == NULL ? "" : NULL;
+    tie.origin = f == NULL ? "" : NULL;
     (void)private_records_note(u->records,
                                directories_parent(r, x->path)->absolute, &h);
     return f == NULL || f->is_inferred ? UNPUBLISHED_INFERRED
