@@ -261,6 +261,18 @@ def inside_suspect(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a copy/b', 'a pattern has matched inside it all the same')
 
 
+def behind_link(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a trip/b trip/tax', '/trip/tax')
+    folder.expect('a trip/b', 'the first version')
+    (folder.top / 'trip').symlink_to((folder.top / 'trip').rename(lab.path('disk')))
+    (folder.top / '.p2pignore').write_text('*.tmp\n')
+    folder.expect('a trip/b', 'the pattern is deleted while no scan reaches the entry')
+    for name in '.p2pignore', 'trip':
+        (folder.top / name).unlink()
+    Path(lab.path('disk')).rename(folder.top / 'italy')
+    folder.expect('a italy/b italy/tax', 'losing the file does not bring it back')
+
+
 def owner_pruned(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a old/b old/c old/1.raw')
     folder.ignore('*.raw', 'old')
@@ -275,7 +287,7 @@ def owner_pruned(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS = {**{part.__name__: [part]
             for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
                          subfolder_first, subfolder_cleaned, second_pattern, mixed_suspect,
-                         inside_suspect, owner_pruned)},
+                         inside_suspect, behind_link, owner_pruned)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard,
                          deleted_second)}}

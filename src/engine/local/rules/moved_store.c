@@ -240,7 +240,8 @@ static bool needs_update(const struct record_update *u,
     if (inside == NULL) {
         return false;
     }
-    return map_get_text(r->directories, inside) != NULL ||
+    return (u->is_whole && map_count(old->entries) > 0) ||
+           map_get_text(r->directories, inside) != NULL ||
            has_moved_entry(old) || !directories_exists(r, old->path);
 }
 
