@@ -284,10 +284,35 @@ def owner_pruned(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a new/1.raw', 'its directory is pruned and renamed as the pattern is deleted')
 
 
+def owner_moved(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a inbox/b inbox/c copy/1.raw')
+    for name in 'b', 'c':
+        shutil.copy(folder.top / 'inbox' / name, folder.top / 'copy')
+    folder.ignore('*.raw\n*.xmp', 'inbox')
+    folder.expect('a inbox/b inbox/c copy/b copy/c copy/1.raw', 'the first version')
+    (folder.top / 'inbox/.p2pignore').write_text('*.raw\n')
+    folder.move('inbox', 'old')
+    folder.move('copy', 'twin')
+    folder.add('inbox/2.raw inbox/2.xmp')
+    folder.expect('a old/b old/c twin/b twin/c twin/1.raw inbox/2.xmp',
+                  'only its former path keeps the patterns, as they were last written')
+
+
+def owner_emptied(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a inbox/1.raw')
+    folder.ignore('*.raw', 'inbox')
+    folder.expect('a', 'the first version')
+    folder.move('inbox/1.raw', 'a.raw')
+    folder.expect('a a.raw', 'its only file has left')
+    (folder.top / 'rome').mkdir()
+    folder.move('a.raw', 'rome/1.raw')
+    folder.expect('a rome/1.raw', 'the patterns do not follow that file')
+
+
 PARTS = {**{part.__name__: [part]
             for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
                          subfolder_first, subfolder_cleaned, second_pattern, mixed_suspect,
-                         inside_suspect, behind_link, owner_pruned)},
+                         inside_suspect, behind_link, owner_pruned, owner_moved, owner_emptied)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard,
                          deleted_second)}}

@@ -5,20 +5,25 @@
 #include "engine/local/rules/lastnested.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/local/disk/crc32c.h"
+#include "engine/local/disk/treewalk.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/sample.h"
+#include "engine/local/rules/state.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
+#include "wire/manifest.h"
 
 struct last_patterns {
     char *key;          /* without LASTNESTED_PREFIX */
@@ -107,6 +112,7 @@ static void free_users(void *first)
 
 void lastnested_close(struct rules *r)
 {
+    map_free(r->new_files, free);
     map_free(r->nested_names, free_users);
     map_free(r->nested, free_row);
 }
@@ -129,14 +135,20 @@ static bool resembles(const struct sample_match *n)
 }
 
 /* A subdirectory that has moved out may have most of the sampled files. */
+static bool is_same(const struct rules *r, const struct last_patterns *row,
+                    const char *path)
+{
+    const struct sample_match n = compare(r, path, row);
+
+    return resembles(&n) && !sample_lacks_top_files(&n);
+}
+
 bool lastnested_is_same(struct rules *r, const char *path,
                         const struct rules_directory *d)
 {
     const struct last_patterns *row = map_get_text(load_rows(r), path);
-    const struct sample_match n =
-        row != NULL ? compare(r, d->absolute, row) : (struct sample_match){0};
 
-    return resembles(&n) && !sample_lacks_top_files(&n);
+    return row != NULL && is_same(r, row, d->absolute);
 }
 
 bool lastnested_is_in_place(struct rules *r, const char *path)
@@ -167,9 +179,79 @@ static size_t path_length(const struct last_patterns *row)
                              : strlen(row->key);
 }
 
+struct owner_walk {
+    struct treewalk walk;
+    struct rules *r;
+};
+
+static enum leftout_cause take_directories(void *arg,
+                                           const struct treewalk_entry *x)
+{
+    (void)arg;
+    return S_ISDIR(x->status.st_mode) ? LEFTOUT_NONE : LEFTOUT_IGNORED;
+}
+
+static int note_owner(void *arg, struct treewalk_dir *dir)
+{
+    const struct owner_walk *w = arg;
+
+    if (dir->depth > 1 && !state_is_in_previous(w->r, dir->path) &&
+        faccessat(dir->fd, IGNORE_FILE, F_OK, 0) == 0) {
+        (void)map_put_text(w->r->new_files, dir->path,
+                           mem_join(w->r->top, dir->path));
+    }
+    return dir->depth <= MANIFEST_DEPTH_MAX ? treewalk_read(&w->walk, dir) : 0;
+}
+
+/* Returns the new directories that have a .p2pignore. The running walk may not
+ * have reached them yet. */
+static const struct map *list_new_files(struct rules *r)
+{
+    static const atomic_bool never;
+    struct owner_walk w = {.walk = {.cancel = &never,
+                                    .judge = take_directories,
+                                    .on_directory = note_owner,
+                                    .arg = &w},
+                           .r = r};
+
+    if (r->new_files == NULL) {
+        const int fd = open(r->top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+        r->new_files = map_new();
+        if (fd >= 0) {
+            (void)treewalk_run(&w.walk, fd);
+        }
+    }
+    return r->new_files;
+}
+
+/* Returns the path to which the directory of `row` has moved together with its
+ * .p2pignore, or NULL. */
+static const char *find_moved_file(struct rules *r,
+                                   const struct last_patterns *row)
+{
+    const char *path;
+    size_t cursor = 0;
+
+    if (lastnested_is_in_place(r, row->key)) {
+        return NULL;
+    }
+    do {
+        path = map_next(list_new_files(r), &cursor, NULL, NULL);
+    } while (path != NULL && !is_same(r, row, path));
+    r->needs_previous |= path != NULL;
+    return path;
+}
+
+static bool has_lost_its_file(struct rules *r, const struct last_patterns *row)
+{
+    return has_departed(row) || (!fd_exists_in(row->key, IGNORE_FILE) &&
+                                 find_moved_file(r, row) == NULL);
+}
+
 /* Only the paths in `among` count. If that is NULL, the source must have lost
  * its file; otherwise the user has left it out of a copy on purpose. */
-static bool is_source(const struct rules *r, const struct rules_directory *d,
+static bool is_source(struct rules *r, const struct rules_directory *d,
                       const struct last_patterns *row, const struct map *among)
 {
     struct sample_match n;
@@ -178,13 +260,12 @@ static bool is_source(const struct rules *r, const struct rules_directory *d,
         return false;
     }
     n = compare(r, d->absolute, row);
-    return resembles(&n) && (among != NULL || has_departed(row) ||
-                             !fd_exists_in(row->key, IGNORE_FILE));
+    return resembles(&n) && (among != NULL || has_lost_its_file(r, row));
 }
 
 /* Returns the row of the directory that `d` was moved or copied from, or NULL.
  * The row of a present path wins, because it is the newest. */
-static const struct last_patterns *find_source(const struct rules *r,
+static const struct last_patterns *find_source(struct rules *r,
                                                const struct rules_directory *d,
                                                const struct map *among)
 {
@@ -217,11 +298,17 @@ char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
     return row != NULL ? mem_strndup(row->key, path_length(row)) : NULL;
 }
 
-const char *lastnested_recall(struct rules *r, const struct rules_directory *d)
+char *lastnested_recall(struct rules *r, const struct rules_directory *d)
 {
     const struct last_patterns *row = map_get_text(load_rows(r), d->absolute);
     const bool is_new = directories_is_new(r, d);
+    const char *moved = row != NULL && !is_new ? find_moved_file(r, row) : NULL;
+    /* The file may have been edited before it left with its directory. */
+    char *text = moved != NULL ? rules_read_patterns(moved) : NULL;
 
+    if (text != NULL) {
+        return text;
+    }
     /* Patterns do not pass to unrelated files at the same path. */
     if (row != NULL && is_new && !lastnested_is_in_place(r, d->absolute)) {
         r->needs_previous = true;
@@ -231,7 +318,7 @@ const char *lastnested_recall(struct rules *r, const struct rules_directory *d)
         row = find_source(r, d, NULL);
         r->needs_previous |= row != NULL;
     }
-    return row != NULL ? row->text : NULL;
+    return row != NULL ? mem_strdup(row->text) : NULL;
 }
 
 /* ---- Storing ------------------------------------------------------------- */
@@ -302,18 +389,22 @@ void lastnested_store_directory(struct rules *r,
     fd_close(dir);
 }
 
-/* A scan of the folder around it decides whether the top has left. */
+/* A scan of the folder around it decides whether the top has left. A
+ * directory whose .p2pignore is unchanged has only lost files. */
 static bool has_left(struct rules *r, const struct last_patterns *row)
 {
     const char *inside = directories_inside(r, row->key);
+    const struct rules_directory *d;
 
     if (inside == NULL || *inside == '\0' || has_departed(row)) {
         return false;
     }
-    if (map_get_text(r->directories, inside) == NULL) { /* not visited */
+    d = map_get_text(r->directories, inside);
+    if (d == NULL) { /* not visited */
         return !directories_exists(r, row->key);
     }
-    return !lastnested_is_in_place(r, row->key);
+    return (d->is_remembered || !text_equal(d->text, row->text)) &&
+           !lastnested_is_in_place(r, row->key);
 }
 
 void lastnested_store(struct rules *r, bool is_search)

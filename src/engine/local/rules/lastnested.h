@@ -14,8 +14,8 @@
 void lastnested_close(struct rules *r);
 
 /* The text for a subdirectory that has no usable file: NULL if there is none,
- * or ROW_UNKNOWN. */
-const char *lastnested_recall(struct rules *r, const struct rules_directory *d);
+ * or ROW_UNKNOWN. free(). */
+char *lastnested_recall(struct rules *r, const struct rules_directory *d);
 
 /* Returns the path, among the keys of `among`, from which `d` was moved or
  * copied; or NULL. free(). */

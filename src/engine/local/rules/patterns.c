@@ -146,7 +146,7 @@ static bool may_exist(const struct rules *r, const char *inside)
 
 static void recall_nested(struct rules *r, struct rules_directory *d)
 {
-    const char *last = lastnested_recall(r, d);
+    char *last = lastnested_recall(r, d);
 
     if (!text_equal(last, ROW_UNKNOWN)) {
         d->text = mem_strdup(last);
@@ -159,6 +159,7 @@ static void recall_nested(struct rules *r, struct rules_directory *d)
         d->problem = mem_strdup(e.text);
         free(path);
     }
+    free(last);
 }
 
 static void read_nested(struct rules *r, struct rules_directory *d,
@@ -261,10 +262,12 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d)
 void patterns_check_last_texts(struct rules *r, const struct rules_directory *d)
 {
     for (; d != NULL; d = d->parent) {
-        if (d->problem != NULL &&
-            text_equal(lastnested_recall(r, d), ROW_UNKNOWN)) {
+        char *last = d->problem != NULL ? lastnested_recall(r, d) : NULL;
+
+        if (text_equal(last, ROW_UNKNOWN)) {
             (void)err_set(&r->err, P2P_EIO, "%s", d->problem);
         }
+        free(last);
     }
 }
 

@@ -104,6 +104,7 @@ struct rules {
     struct rules_rows keys; /* key_files.c */
     bool has_checked_keys;
     struct map *nested, *nested_names; /* lastnested.c; loaded on demand */
+    struct map *new_files;             /* the same; path -> absolute path */
     struct rules_rows old;             /* oldlines.c */
     struct private_records *records;   /* see moved_records() */
     struct map *other_owners;    /* directory outside the folder -> its rules */
