@@ -187,6 +187,19 @@ def broken_link(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a', 'publishing goes on')
 
 
+def slow_save(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    """A scan meets a .p2pignore that a program has emptied, and not yet written again."""
+    folder = Folder(anna, mode, 'a b.raw album/c album/d.xmp', '*.raw')
+    folder.ignore('*.xmp', 'album')
+    folder.expect('a album/c', 'the first version')
+    with open(folder.top / '.p2pignore', 'w') as top, \
+            open(folder.top / 'album/.p2pignore', 'w') as nested:
+        folder.expect('a album/c', 'the last patterns apply while the files are open')
+        top.write('*.raw\n')
+        nested.write('# empty\n')
+    folder.expect('a album/c album/d.xmp', 'the new ones apply afterwards')
+
+
 def never_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna, {'a': 'a', '.p2pignore': 'private\n'})
     first, text = version(anna, 'docs'), '\u0416/\r\n'.encode('cp1251')
@@ -367,5 +380,5 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, namesake_with_patterns, carried, other_group,
-                    link_left)}}
+                    link_left, slow_save)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

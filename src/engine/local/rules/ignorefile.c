@@ -5,15 +5,19 @@
 #include "engine/local/rules/ignorefile.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/open_writers.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
+#include "wire/ignore_lines.h"
 
 int ignorefile_refuse_binary(const char *name, struct err *e)
 {
@@ -59,6 +63,38 @@ char *rules_read_patterns(const char *directory)
     (void)ignorefile_read(path, &text, NULL);
     free(path);
     return text;
+}
+
+/* The writer may have finished since `text` was read. */
+static bool is_unfinished(const char *directory, const char *text)
+{
+    const int dir = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const bool has_writer =
+        open_writers_find(dir, IGNORE_FILE) == OPEN_WRITERS_EXISTS;
+    char *now = rules_read_patterns(directory);
+    const bool is = has_writer || !text_equal(now, text);
+
+    free(now);
+    fd_close(dir);
+    return is;
+}
+
+void ignorefile_complete(const char *directory, const char *last, char **text)
+{
+    char *start = *text, *missing;
+
+    if (start == NULL || last == NULL || strcmp(start, last) == 0) {
+        return;
+    }
+    missing = ignore_lines_minus(last, start, IGNORE_LINES_ALL);
+    if (*missing != '\0' && is_unfinished(directory, start)) {
+        const bool is_in_line =
+            *start != '\0' && start[strlen(start) - 1] != '\n';
+
+        *text = mem_printf("%s%s%s", start, is_in_line ? "\n" : "", missing);
+        free(start);
+    }
+    free(missing);
 }
 
 /* Ciphertext has control characters, and no byte-order mark of UTF-16. */

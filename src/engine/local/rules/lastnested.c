@@ -298,6 +298,14 @@ char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
     return row != NULL ? mem_strndup(row->key, path_length(row)) : NULL;
 }
 
+const char *lastnested_text_at(struct rules *r, const char *path)
+{
+    const struct last_patterns *row = map_get_text(load_rows(r), path);
+
+    return row != NULL && strcmp(row->text, ROW_UNKNOWN) != 0 ? row->text
+                                                              : NULL;
+}
+
 char *lastnested_recall(struct rules *r, const struct rules_directory *d)
 {
     const struct last_patterns *row = map_get_text(load_rows(r), d->absolute);

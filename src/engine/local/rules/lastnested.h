@@ -17,6 +17,9 @@ void lastnested_close(struct rules *r);
  * or ROW_UNKNOWN. free(). */
 char *lastnested_recall(struct rules *r, const struct rules_directory *d);
 
+/* Returns the last text at `path`, or NULL if none is known. */
+const char *lastnested_text_at(struct rules *r, const char *path);
+
 /* Returns the path, among the keys of `among`, from which `d` was moved or
  * copied; or NULL. free(). */
 char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,

@@ -122,6 +122,12 @@ static void load_top(struct rules *r, struct rules_directory *d)
     if (r->err.code == 0 && d->text == NULL && s->may_be_reused) {
         lastignore_release(s->db, r->top);
     }
+    if (d->text != NULL && s->db != NULL) {
+        char *before = rules_recall_patterns(s->db, r->top);
+
+        ignorefile_complete(r->top, before, &d->text);
+        free(before);
+    }
     r->state = lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
                                 s->remembers && r->err.code == 0, d->text,
                                 &last, &r->err);
@@ -198,6 +204,9 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     }
     if (d->text == NULL) {
         recall_nested(r, d);
+    } else {
+        ignorefile_complete(directory, lastnested_text_at(r, directory),
+                            &d->text);
     }
     free(directory);
 }
