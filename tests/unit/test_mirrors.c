@@ -27,6 +27,7 @@
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/path_check/path_mark.h"
 #include "engine/sync/share/sharecmd.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -97,6 +98,18 @@ struct catalog *filelist_catalog(struct filelist *f, const char *group)
     (void)f;
     fail_msg("the list of %s is never current", group);
     return NULL;
+}
+
+void upkeep_look(struct upkeep *u, const char *group)
+{
+    (void)u;
+    (void)group;
+}
+
+void upkeep_wait(struct upkeep *u, void (*cb)(void *arg), void *arg)
+{
+    (void)u;
+    cb(arg);
 }
 
 bool route_is_open(const struct core *c, const char *group)

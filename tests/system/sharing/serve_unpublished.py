@@ -217,6 +217,41 @@ def moved_while_off(lab: Lab, anna: Client, bob: Client) -> None:
     check(served() == {'staff--rota', 'old--till', 'plan'}, 'another file has taken its path')
 
 
+def copied_while_off(lab: Lab, anna: Client, bob: Client) -> None:
+    """The original stays in place, so only the tracker can tell that it was unpublished."""
+    top = serve(lab, bob)
+    bob.stop()
+    anna.do('unpublish club office--pay')
+    shutil.copytree(top / 'office', top / 'copy', copy_function=shutil.copy)
+    bob.start()
+    check(not has_pay(top, bob) and 'copy--rota' in listed(anna), 'a copy of its parent')
+
+
+def changed_offline(lab: Lab, anna: Client, bob: Client) -> None:
+    """The server publishes a copy and a moved file before it can reach the tracker again."""
+    top = serve(lab, bob)
+    write(top / 'shop/key', 'key')
+    write(top / 'shop/till', 'till')
+    shutil.copytree(top / 'office', top / 'earlier', copy_function=shutil.copy)
+    bob.do('serve %s club' % top)
+    bob.stop()
+    for name in 'office--pay', 'shop--key':
+        anna.do('unpublish club ' + name)
+    lab.tracker.stop()
+    shutil.copytree(top / 'office', top / 'copy', copy_function=shutil.copy)
+    (top / 'shop').rename(top / 'old')
+    bob.start()
+    wait_for(lambda: bob.transfer('copy--pay') and bob.transfer('old--key'), 'the offline shares')
+    bob.stop()
+    lab.tracker.start()
+    bob.start()
+    bob.do('serve %s club' % top)
+    public = {'menu', 'office--rota', 'earlier--pay', 'earlier--rota', 'copy--rota', 'old--till'}
+    wait_for(lambda: not bob.transfer('copy--pay') and not bob.transfer('old--key'),
+             'both to be withdrawn')
+    wait_for(lambda: set(listed(bob)) == public, 'the other files to stay')
+
+
 def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
     """The server withdraws the old name of a renamed file, and misses the answer."""
     top = serve(lab, bob)
@@ -235,5 +270,5 @@ def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced,
-                      among_others, by_admin, moved_while_off, own_withdrawal, stays,
-                      never_sampled))
+                      among_others, by_admin, moved_while_off, copied_while_off, changed_offline,
+                      own_withdrawal, stays, never_sampled))

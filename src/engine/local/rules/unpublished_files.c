@@ -15,6 +15,7 @@
 #include "engine/local/rules/state.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/local/store/unpublished.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -41,6 +42,25 @@ static bool may_exist(const char *path, struct stat *status)
 
 /* ---- Loading ------------------------------------------------------------- */
 
+/* Sample a newly unpublished file before the walk, which may meet a copy of it.
+ * If it has left its path, only its size and mtime are known. */
+static void take_first_sample(const struct rules *r,
+                              const struct unpublished_file *f,
+                              struct private_entry *h)
+{
+    struct private_record *record = h->record;
+    const int dir = directories_open_at(r, record->path);
+
+    sample_add_stamp(h->name, f->size, f->mtime_ns, &h->sample);
+    if (sample_has_any(dir, &h->sample)) {
+        sample_take_entry(dir, h->name, &h->sample);
+        if (buf_length(&record->neighbours) == 0) {
+            sample_take_others(dir, record->entries, &record->neighbours);
+        }
+    }
+    fd_close(dir);
+}
+
 /* A missing file is sought until its served directory has been read as a whole.
  */
 static void add_listed(const struct rules *r, struct unpublished_file *f)
@@ -56,7 +76,7 @@ static void add_listed(const struct rules *r, struct unpublished_file *f)
             private_records_add(r->unpublished->records, directory, &h);
 
         if (buf_length(&added->sample) == 0) {
-            sample_add_stamp(h.name, f->size, f->mtime_ns, &added->sample);
+            take_first_sample(r, f, added);
         }
     }
     f->next_of_stamp = map_put(r->unpublished->stamps, stamp, sizeof stamp, f);

@@ -26,6 +26,8 @@
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/serve_question.h"
+#include "engine/sync/mirror/serve_unconfirmed.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/sharing.h"
@@ -85,6 +87,7 @@ bool mirror_unpublished(struct mirror *s, const struct index_row *row,
     } else {
         serve_unpublished_add(s, path, row);
         mirror_work_drop(s, path);
+        mirror_work_drop_all(s); /* a new file may be a copy of it */
     }
     return true;
 }
@@ -186,6 +189,7 @@ void mirror_stop(struct mirror *s, const char *why)
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
     mirror_work_end(s);
+    serve_question_stop(s);
     treewatch_free(s->watch);
     s->watch = NULL;
     s->is_settled = false;
@@ -231,6 +235,8 @@ static struct map *list_published(void *arg, const struct map *files)
 {
     struct mirror *s = arg;
     struct map *set = map_new();
+    /* An unconfirmed file may be a copy of the one that is sought. */
+    const bool is_search = serve_unpublished_is_sought(s);
     const struct index_row *row;
     char path[PATH_MAX];
     size_t cursor = 0, size;
@@ -244,7 +250,8 @@ static struct map *list_published(void *arg, const struct map *files)
     }
     while (files == NULL &&
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
-        if (mirror_work_path(s, row, path)) {
+        if (mirror_work_path(s, row, path) &&
+            !(is_search && serve_unconfirmed_has(s, path))) {
             tree_collect_path(set, path);
         }
     }
@@ -317,6 +324,7 @@ void mirror_wake(struct mirror *s)
 {
     const char *user_id = profile_user_id(s->core->profile);
 
+    s->has_asked = false;
     if (user_id == NULL || strcmp(user_id, s->user_id) != 0) {
         mirroranswer_send(&s->answer, P2P_ENOTLOGIN,
                           _("log in first: 'login USER'"));
@@ -346,6 +354,7 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
                                  s->directory);
     rules_note_folder(profile_db(s->core->profile), s->directory);
     s->unpublished = unpublished_load(profile_db(s->core->profile), s->group);
+    serve_unconfirmed_open(s);
     s->changed_rows = map_new();
     s->refused = map_new();
     s->held = map_new();
@@ -371,6 +380,7 @@ void mirror_forget(struct mirror *s)
 {
     profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
                             s->disks_prefix, strlen(s->disks_prefix));
+    serve_unconfirmed_forget(s);
 }
 
 void mirror_free(struct mirror *s)
@@ -383,6 +393,7 @@ void mirror_free(struct mirror *s)
     map_free(s->disks, free);
     free(s->disks_prefix);
     unpublished_free(s->unpublished);
+    serve_unconfirmed_close(s);
     map_free(s->changed_rows, free);
     map_free(s->refused, free);
     map_free(s->held, free);

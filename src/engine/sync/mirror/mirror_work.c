@@ -16,6 +16,7 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/serve_renames.h"
+#include "engine/sync/mirror/serve_unconfirmed.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/publication.h"
@@ -705,6 +706,9 @@ static bool start(struct mirror *s, struct mirror_step *w)
         mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
         return false;
     }
+    if (old == NULL) {
+        serve_unconfirmed_note(s, w->file.path);
+    }
     return start_sharing(s, w, old);
 }
 
@@ -748,6 +752,7 @@ static void settle(struct mirror *s)
         return;
     }
     tell_full(s);
+    serve_unconfirmed_settle(s);
     if (!s->is_settled) {
         s->is_settled = true;
         core_notice(s->core, NOTICE_DONE, s->group, NULL,
@@ -760,10 +765,10 @@ static void settle(struct mirror *s)
 /* Whether the step may start now. A running step may already have its row and
  * so be counted twice. Near the limit on rows, a new file therefore waits until
  * no step is running. It also waits while it may be an unpublished file that
- * has moved. */
+ * has been moved or copied. */
 static bool may_start(const struct mirror *s, const struct mirror_step *w)
 {
-    if (!w->has_old && s->in_doubt > 0) {
+    if (!w->has_old && (s->in_doubt > 0 || s->question != NULL)) {
         return false;
     }
     if (!w->has_old && s->running > 0 &&

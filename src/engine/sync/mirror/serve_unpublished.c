@@ -182,6 +182,17 @@ static bool reload(struct mirror *s)
     return true;
 }
 
+bool serve_unpublished_is_sought(const struct mirror *s)
+{
+    const struct unpublished_file *f;
+    size_t cursor = 0;
+
+    do {
+        f = map_next(s->unpublished->files, &cursor, NULL, NULL);
+    } while (f != NULL && !(f->is_new && path_of(s, f) != NULL));
+    return f != NULL;
+}
+
 bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
 {
     const struct unpublished_file *f;
@@ -191,12 +202,11 @@ bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
         return false;
     }
     while ((f = map_next(s->unpublished->files, &cursor, NULL, NULL)) != NULL) {
-        if ((f->is_new && path_of(s, f) != NULL) ||
-            (found->paths != NULL && is_missed(s, found, f))) {
+        if (found->paths != NULL && is_missed(s, found, f)) {
             return false;
         }
     }
-    return true;
+    return !serve_unpublished_is_sought(s);
 }
 
 void serve_unpublished_end(struct mirror *s, const struct dirscan *found)

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: MIT */
+/* serve_question: asks the tracker whether an admin has unpublished served
+ * files while this computer could not hear of it. New files wait for the
+ * answer, since they may be copies of those. */
+#ifndef P2P_ENGINE_SERVE_QUESTION_H
+#define P2P_ENGINE_SERVE_QUESTION_H
+
+struct mirror;
+
+/* Call this after a full scan has been compared, before its steps start. */
+void serve_question_ask(struct mirror *s);
+void serve_question_stop(struct mirror *s);
+
+#endif /* P2P_ENGINE_SERVE_QUESTION_H */
