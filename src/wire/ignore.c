@@ -406,15 +406,17 @@ static bool applies(const struct ignore_pattern *p,
            (folds && pattern_matches(p, p->folded_parts, &path->folded));
 }
 
-/* "cache" and "cache/" have the same checksum. It is stored, so its key is
- * fixed. */
+/* The ways to spell a name at any depth have the same checksum. It is stored,
+ * so its key is fixed. */
 static uint64_t line_sum(const char *line)
 {
     static const uint64_t key[2];
-    const size_t length = strlen(line);
+    const size_t end = strlen(line) - (line[strlen(line) - 1] == '/');
+    const bool is_name = strncmp(line, "**/", 3) == 0 && end > 3 &&
+                         memchr(line + 3, '/', end - 3) == NULL;
+    const size_t start = is_name ? 3 : 0;
 
-    return siphash(key, (const uint8_t *)line,
-                   length - (line[length - 1] == '/'));
+    return siphash(key, (const uint8_t *)line + start, end - start);
 }
 
 /* Set the fields of `hit` that depend on all matching exclusions. */

@@ -203,6 +203,24 @@ static void leftout_add_past_the_limit(void **state)
     leftout_close(&l);
 }
 
+static uint64_t lines_sum(const char *text)
+{
+    struct ignore *g = ignore_parse(text);
+    const uint64_t sum = ignore_find(g, "a/cache", true).lines_sum;
+
+    ignore_free(g);
+    return sum;
+}
+
+static void ignore_find_sums_matching_lines(void **state)
+{
+    (void)state;
+    assert_true(lines_sum("cache") == lines_sum("*.o\ncache/"));
+    assert_true(lines_sum("cache") == lines_sum("**/cache/"));
+    assert_true(lines_sum("cache") != lines_sum("a/*\ncache"));
+    assert_true(lines_sum("a/cache") != lines_sum("**/a/cache"));
+}
+
 static void ignore_find_folds_only_exclusions(void **state)
 {
     struct ignore *g =
@@ -293,6 +311,7 @@ int main(void)
         cmocka_unit_test(ignore_lines_uncovered_loses_no_exclusion),
         cmocka_unit_test(ignore_match_other_spellings),
         cmocka_unit_test(ignore_find_folds_only_exclusions),
+        cmocka_unit_test(ignore_find_sums_matching_lines),
         cmocka_unit_test(ignore_line_for_names_its_path),
         cmocka_unit_test(ignore_find_name_that_is_not_utf8),
         cmocka_unit_test(ignore_is_litter_by_name),
