@@ -154,6 +154,8 @@ static void rules_is_key_by_first_blocks(void **state)
         PEM("EC PARAMETERS") PEM("EC PRIVATE KEY"),
         PEM("CERTIFICATE") "\n" PEM("CERTIFICATE") PEM("PRIVATE KEY"),
         "\xef\xbb\xbf\r\n  -----BEGIN PRIVATE KEY-----\r\nAAAA\r\n",
+        "Certificate:\n    Data:\n" PEM("CERTIFICATE") PEM("PRIVATE KEY"),
+        "Private-Key: (256 bit)\npriv:\n    00:01\n" PEM("EC PRIVATE KEY"),
         "Bag Attributes\nsubject=CN = a\n" PEM(
             "CERTIFICATE") "Key Attributes: <No Attributes>\n" PEM("PRIVATE "
                                                                    "KEY"),
@@ -166,6 +168,7 @@ static void rules_is_key_by_first_blocks(void **state)
         PEM("PUBLIC KEY"),
         PEM("PGP PUBLIC KEY BLOCK"),
         PEM("CERTIFICATE") PEM("CERTIFICATE"),
+        "Certificate:\n    Data:\n" PEM("CERTIFICATE"),
         "-----BEGIN PGP SIGNED MESSAGE-----\nKeep your PRIVATE KEY safe.\n",
         "key = '''\n" PEM("PRIVATE KEY"),
         PEM("CERTIFICATE") "And its key:\n" PEM("PRIVATE KEY"),

@@ -50,6 +50,21 @@ static bool skip_past(struct key_text *text, const char *mark)
     return found != NULL;
 }
 
+/* `openssl pkcs12` and openssl's -text describe a PEM block before it. */
+static bool begins_with_block(struct key_text text)
+{
+    static const char *const starts[] = {"-----BEGIN ", "Bag Attributes",
+                                         "Key Attributes",
+                                         "Certificate:", "Private-Key:"};
+
+    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
+        if (begins_with(text, starts[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether one of the PEM blocks that begin the text is a private key. OpenSSH
  * and PGP label their keys in the same way. */
 static bool has_private_block(struct key_text text)
@@ -58,10 +73,7 @@ static bool has_private_block(struct key_text text)
         struct key_text label;
 
         skip_blanks(&text);
-        /* `openssl pkcs12` describes each block in lines before it. */
-        if (!begins_with(text, "-----BEGIN ") &&
-            !begins_with(text, "Bag Attributes") &&
-            !begins_with(text, "Key Attributes")) {
+        if (!begins_with_block(text)) {
             return false;
         }
         (void)skip_past(&text, "-----BEGIN ");
