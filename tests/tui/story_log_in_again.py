@@ -19,7 +19,7 @@ def main() -> None:
         wait_holders(town.alice, 'bob')
         desk.stop()
         destroy(town.alice)
-        new, host = town.home('new', False), bob.do('host start')
+        new, host = town.home('new', False), bob.start_tracker()
         wait_for(lambda: come_back(new, host['line'], town.words)['ok'], 'the recovery')
         new.do('move_group lab ' + host['line'])
         new.do('passwd --stolen "%s" "%s"' % (town.words, PASSWORD))

@@ -17,7 +17,7 @@ def main() -> None:
         town.alice.do('set_role lab carol admin')
         wait_for(lambda: 'recovery_holders' in carol.do('whoami'), 'carol to be an admin')
         destroy(town.alice)
-        line = carol.do('host start')['line']
+        line = carol.start_tracker()['line']
         check(any(row['logged_in'] and row['address'].startswith('127.')
                   for row in carol.do('trackers')), 'she is logged in at her own tracker')
         carol.do('move_group lab ' + line)

@@ -9,7 +9,7 @@ from rescuelib import come_back, destroy, invites_and_removes, names, wait_holde
 
 
 def through_removed(town, mallory) -> None:
-    line = mallory.do('host start')['line']
+    line = mallory.start_tracker()['line']
     check('mallory' in names(mallory), 'the helper has missed the removal')
     spare = town.home('spare', False)
     check('tracker_gone' in come_back(spare, line, town.words)['warnings'], 'the login reports')

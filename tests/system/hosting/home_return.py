@@ -63,7 +63,7 @@ def found(story: Homes) -> tuple[Member, Member]:
 
 
 def move(carol: Member) -> None:
-    carol.do('move_group lab ' + carol.do('host start')['line'])
+    carol.do('move_group lab ' + carol.start_tracker()['line'])
 
 
 def all_follow(carol: Member, *others: Member, mover: str = 'carol') -> None:
@@ -121,7 +121,7 @@ def forks(story: Homes) -> None:
 
 def recover(story: Homes, helper: Member) -> Member:
     wait_offline(helper)  # a member who has the tracker does not help
-    new, line = story.home('new', False), helper.do('host start')['line']
+    new, line = story.home('new', False), helper.start_tracker()['line']
     error = come_back(new, line, story.words).get('error', '')
     check(not error, 'she is back on a new computer %s' % error)
     new.do('move_group lab ' + line)
