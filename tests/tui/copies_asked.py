@@ -17,19 +17,28 @@ def count_asked(client: Client) -> int:
         return sum(map(int, re.findall(r'asking who has (\d+) ', log.read())))
 
 
+def settle_counts(screen: Screen, cleo: Client) -> list[str]:
+    """The tracker sends changed counts once a second, and those files are asked for again. Once
+    cleo's copy of the selected film shows, all earlier counts have arrived. Returns the others."""
+    films = ['film-%d' % n for n in range(FILMS)]
+    text = screen.wait('▌ *film-', *(film + ' .* ada +1 ' for film in films))
+    selected = re.findall(r'▌ *(film-\d)', text)[0]
+    cleo.do('get club ' + selected)
+    screen.wait(selected + ' .* ada +2 ', 'Has it +● ada +● cleo')
+    return [film for film in films if film != selected]
+
+
 def commands_keep_names(lab: Lab, screen: Screen, ada: Client, ben: Client) -> None:
-    screen.wait(*(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
-    screen.wait('Has it +● ada')
-    # A file's names are asked for a moment after its count has arrived.
-    clientlib.wait_for(lambda: count_asked(ben) >= FILMS, 'a question for each file')
     before = count_asked(ben)
+    check(before >= FILMS, 'the log tells of the questions')
     ben.do('list_files club')
     ada.do('share %s club' % make_file(lab.path('late'), 100, FILMS))
-    screen.wait('late .* ada +1 ', *(r'film-%d .* ada +1 ' % n for n in range(FILMS)))
+    screen.wait('late .* ada +1 ')
+    clientlib.wait_for(lambda: count_asked(ben) > before, 'the question for the new file')
     check(count_asked(ben) - before < FILMS, 'a command does not repeat all questions')
 
 
-def large_group_asks_again(lab: Lab, screen: Screen, ada: Client, cleo: Client) -> None:
+def large_group_asks_again(lab: Lab, screen: Screen, ada: Client, cleo: Client, film: str) -> None:
     os.mkdir(lab.path('served'))
     os.mkdir(lab.path('served', 'stills'))
     for n in range(KEEPERS_FILES):
@@ -37,12 +46,12 @@ def large_group_asks_again(lab: Lab, screen: Screen, ada: Client, cleo: Client) 
             still.write(str(n))
     ada.do('serve %s club' % lab.path('served'))
     screen.wait(r'stills/ .*1,?000')
-    cleo.do('get club film-5')
-    text = screen.wait('film-5 .* 2 ')
-    check(not re.search('▌.*film-5', text), 'the file is not selected')
+    cleo.do('get club ' + film)
+    text = screen.wait(film + ' .* ada +2 ')
+    check(not re.search('▌.*' + film, text), 'the file is not selected')
     screen.keys('/')
-    screen.type('film-5')
-    screen.wait('▌.*film-5', 'Has it +● ada +● cleo')
+    screen.type(film)
+    screen.wait('▌.*' + film, 'Has it +● ada +● cleo')
     print('ok: a large group shows no names that are out of date')
 
 
@@ -62,8 +71,9 @@ def main() -> None:
         screen.keys('/')
         screen.wait('Files club /')
         screen.leave_dialog('Files club /')
+        unselected = settle_counts(screen, cleo)
         commands_keep_names(lab, screen, ada, ben)
-        large_group_asks_again(lab, screen, ada, cleo)
+        large_group_asks_again(lab, screen, ada, cleo, unselected[0])
 
 
 clientlib.run(main)
