@@ -35,7 +35,7 @@
 /* How long --once waits while none of its downloads makes progress. */
 enum { PATIENCE_MS = 10000 };
 
-/* What has happened to a copy on the disk has notices of its own. A first
+/* A copy that has changed on the disk is reported by other notices. A first
  * failure does not count, since the retry may succeed. */
 static bool is_left_out(const struct rule_request *q)
 {

@@ -256,7 +256,7 @@ static int compare_urgency(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* What one pass over a rule's items has found. */
+/* The result of one pass over a rule's items. */
 struct due_items {
     struct follow_item **volunteers; /* those whose delay has ended */
     size_t volunteer_count;

@@ -32,7 +32,7 @@ typedef void request_result_cb(void *owner, struct request_result result);
 /* Takes over a `get` whose words may be a served path. Its group is set. */
 typedef void served_path_cb(struct core *c, const struct command *command);
 
-/* What a rule adds to its request. */
+/* The parameters that only a rule's request has. */
 struct rule_demand {
     struct rule_terms *terms;
     request_result_cb *on_result;

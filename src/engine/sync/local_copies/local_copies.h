@@ -67,7 +67,7 @@ struct open_request *local_copies_enqueue(struct core *c,
                                           const struct catalog_file *f,
                                           struct err *e);
 
-/* What the request's rule has asked for, with the present cost. */
+/* The parameters from the request's rule, with the current cost. */
 const struct rule_demand *local_copies_demand(const struct open_request *o);
 
 /* The rule wants no result any more. A download that has not begun is dropped;

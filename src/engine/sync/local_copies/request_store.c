@@ -289,7 +289,7 @@ static void replace_twin(struct open_request *o)
     if (twin == NULL) {
         return;
     }
-    /* What was typed for one destination does not apply to another. */
+    /* Options that were given for one destination do not apply to another. */
     if (o->target == TARGET_ANYWHERE || request_queue_has_same_path(o, twin)) {
         take_options(o, twin);
     }

@@ -19,7 +19,7 @@ struct file_selection;
 struct open_request;
 struct rule_terms;
 
-/* What has gone, if a copy has vanished. The values are stored. */
+/* The missing part of a vanished copy. The values are stored. */
 enum copy_absence {
     ABSENCE_UNKNOWN,
     ABSENCE_OF_COPY,
