@@ -42,6 +42,7 @@ static TAILQ_HEAD(, job) jobs = TAILQ_HEAD_INITIALIZER(jobs),
 static TAILQ_HEAD(, timer) timers = TAILQ_HEAD_INITIALIZER(timers);
 static unsigned job_count;
 static const void *current_job;
+static bool is_on_worker;
 
 /* splitmix64 */
 static unsigned draw(uint64_t *stream, unsigned limit)
@@ -348,6 +349,11 @@ const void *disk_current_job(void)
     return current_job;
 }
 
+bool sim_is_on_worker(void)
+{
+    return is_on_worker;
+}
+
 static void run_job(struct job *j)
 {
     const struct disk_job job = j->job;
@@ -355,7 +361,9 @@ static void run_job(struct job *j)
     if (!j->has_worked) {
         j->has_worked = true;
         current_job = job.arg;
+        is_on_worker = true;
         job.work(job.arg);
+        is_on_worker = false;
         return;
     }
     TAILQ_REMOVE(&jobs, j, link);

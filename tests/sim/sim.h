@@ -279,6 +279,7 @@ bool sim_step(int64_t until_ms);
 void sim_hang_jobs(void);
 void sim_resume_jobs(void);
 bool sim_has_jobs(void); /* also hung ones */
+bool sim_is_on_worker(void);
 
 /* ---- record.c; these print nothing without --record ---- */
 

@@ -58,7 +58,7 @@ struct model_request {
     struct request_progress progress;
     unsigned path, steps;
     int looked, forgotten; /* paths, or -1 */
-    bool has_checked_destination, has_ended;
+    bool has_checked_destination, has_compared_paths, has_ended;
 };
 
 struct model {
@@ -151,6 +151,8 @@ static struct item_facts gather(const struct model *m,
         .destination = {.is_checked = r->has_checked_destination,
                         .obstacle = m->disk,
                         .is_outside_rules = m->has_rule && r->path != 0},
+        .has_open_queries =
+            r->facts.target == TARGET_NAMED && !r->has_compared_paths,
         .copies = copies};
 
     for (unsigned path = 0; path < PATHS; path++) {
@@ -236,8 +238,12 @@ static void learn(struct model_request *r, struct model_copy *c,
     case STEP_OPEN:
         c->is_open = true;
         break;
+    case STEP_QUERY_PATHS:
+        r->has_compared_paths = true;
+        break;
     case STEP_CHECK_PATH:
         r->looked = (int)path;
+        r->has_compared_paths = false;
         break;
     case STEP_CHECK_PATH_AGAIN:
         r->progress.absences++;
@@ -286,6 +292,7 @@ static void take_step(struct model *m, struct model_request *r)
     struct model_copy *c = &m->copies[path];
 
     REQUIRE(++r->steps < STEPS_MAX);
+    REQUIRE(facts.has_open_queries == (step.kind == STEP_QUERY_PATHS));
     taken[step.kind]++;
     r->progress.claim = step.claim;
     r->has_ended = step.kind >= STEP_JOIN;

@@ -14,6 +14,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/diskping.h"
+#include "engine/local/disk/guard.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -53,11 +54,12 @@ struct sharecheck {
     struct profiledb *db;
     struct own_folder *folders;
     size_t count;
-    uint64_t id;      /* mounts_directory_id() */
-    char *moved;      /* the item's true name; or NULL */
-    const char *from; /* its old path */
-    bool is_linked;   /* `from` is now a symbolic link to the shared path */
-    bool is_known;    /* the command names the path of one of `folders` */
+    uint64_t id;          /* mounts_directory_id() */
+    char *moved;          /* the item's true name; or NULL */
+    const char *from;     /* its old path */
+    bool is_linked;       /* `from` is now a symbolic link to the shared path */
+    bool has_exact_times; /* guard_works_at() for the shared path */
+    bool is_known;        /* the command names the path of one of `folders` */
     unsigned tries;
 };
 
@@ -104,6 +106,16 @@ static bool replaces(const struct command *command)
     return (command->options & COMMAND_OPTION_REPLACE) != 0;
 }
 
+static bool has_exact_times(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *directory = mem_strndup(path, (size_t)(slash - path) + 1);
+    const bool has = guard_works_at(directory, slash + 1);
+
+    free(directory);
+    return has;
+}
+
 static void find_moved(void *check)
 {
     struct sharecheck *k = check;
@@ -146,6 +158,7 @@ static void find_moved(void *check)
     }
     if (k->moved != NULL) {
         (void)tree_resolve(&k->task.command->path, &(struct err){0});
+        k->has_exact_times = has_exact_times(k->task.command->path);
     }
     fd_close(dir);
 }
@@ -240,7 +253,7 @@ static void on_checked(void *check)
             transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
             return;
         }
-        rv = relocate_move(&from, command->path);
+        rv = relocate_move(&from, command->path, k->has_exact_times);
         if (rv == 0) {
             watches_move(c->mirrors->watches, command->group, k->moved,
                          command->path);

@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
@@ -15,6 +14,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -23,19 +23,12 @@
 
 /* ---- The words ---------------------------------------------------------- */
 
-static bool is_directory(const char *path)
-{
-    struct stat st;
-
-    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
-}
-
 char *downloadcmd_split(const char *path, const char **name)
 {
     const char *slash = strrchr(path, '/');
     size_t length = strlen(path);
 
-    if (name != NULL && slash[1] != '\0' && !is_directory(path)) {
+    if (name != NULL && slash[1] != '\0') {
         *name = slash + 1;
         length = (size_t)(slash - path) + 1;
     }
@@ -277,10 +270,39 @@ static void on_namesakes(void *arg, int code, const char *text,
     task_free(k);
 }
 
+static void place_one(struct core *c, const struct command *command)
+{
+    const struct index_row *row = find_repeated(c, command, command->name);
+
+    if (row != NULL) {
+        repeat(c, command, row);
+    } else if ((command->options & COMMAND_OPTION_LATEST) != 0 &&
+               command->group != NULL && c->session != NULL) {
+        filelist_ask(c->files, command->group, command->name, on_namesakes,
+                     task_new(c, command, &task_stateless));
+    } else {
+        place(c, command, resolve_path);
+    }
+}
+
+static void examine_destination(void *task)
+{
+    struct task *t = task;
+
+    path_directory_add_slash(&t->command->path);
+}
+
+static void on_destination(void *task)
+{
+    struct task *t = task;
+
+    place_one(t->core, t->command);
+    task_free(t);
+}
+
 void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
-    const struct index_row *row;
 
     if (local_copies_refuse_options(c, command)) {
         return;
@@ -297,13 +319,11 @@ void downloadcmd_run(struct core *c, const struct command *command)
         if (!core_refuse_without_tracker(c, command->request)) {
             place_many(c, command);
         }
-    } else if ((row = find_repeated(c, command, command->name)) != NULL) {
-        repeat(c, command, row);
-    } else if ((command->options & COMMAND_OPTION_LATEST) != 0 &&
-               command->group != NULL && c->session != NULL) {
-        filelist_ask(c->files, command->group, command->name, on_namesakes,
-                     task_new(c, command, &task_stateless));
+    } else if (command->path != NULL &&
+               strrchr(command->path, '/')[1] != '\0') {
+        task_read(task_new(c, command, &task_stateless), DISK_NORMAL,
+                  examine_destination, on_destination);
     } else {
-        place(c, command, resolve_path);
+        place_one(c, command);
     }
 }

@@ -17,6 +17,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/hasher.h"
 #include "engine/sync/lookup/inquiry.h"
+#include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -42,7 +43,8 @@ struct torrentcmd {
     /* Of an import, from the worker. */
     bool is_signed;
     struct manifest *manifest;
-    char *data; /* where that lies already, or NULL */
+    char *data;        /* where that lies already, or NULL */
+    char *destination; /* if it does not; or NULL */
     char *download_dir;
     bool is_in_download_dir; /* something of its name */
     struct err err;
@@ -54,6 +56,7 @@ static void torrent_clear(void *arg)
 
     manifest_free(t->manifest);
     free(t->data);
+    free(t->destination);
     free(t->download_dir);
 }
 
@@ -243,6 +246,10 @@ static void read_work(void *arg)
         t->data = t->task.command->text != NULL
                       ? find_data(t->task.command->text, t->manifest)
                       : NULL;
+        t->destination = mem_strdup(t->task.command->text);
+        if (t->destination != NULL) {
+            path_directory_add_slash(&t->destination);
+        }
         t->is_in_download_dir =
             t->task.command->text == NULL &&
             is_there(t->download_dir, t->manifest->true_name,
@@ -258,7 +265,7 @@ static void hand_over(struct torrentcmd *t, const char *publisher)
         .request = t->task.command->request,
         .group = t->task.command->group,
         .name = t->listing.name,
-        .path = t->data != NULL ? t->data : t->task.command->text,
+        .path = t->data != NULL ? t->data : t->destination,
     };
 
     if (t->data != NULL) {

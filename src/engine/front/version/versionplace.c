@@ -16,6 +16,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/checkout.h"
 #include "engine/sync/mirror/published_folders.h"
+#include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "msgq/command.h"
 #include "util/bitfield.h"
@@ -87,11 +88,12 @@ static bool lies_in(const char *directory, const struct item_record *copy)
 }
 
 /* An old version is no download, so a folder around it would publish it. */
-static int choose_place(struct versionjob *j, struct item_record *r)
+static int choose_place(struct versionjob *j, struct item_record *r,
+                        const char *path)
 {
     const char *name = naming_usual(r->manifest), *folder;
 
-    r->directory = downloadcmd_split(j->command->path, &name);
+    r->directory = downloadcmd_split(path, &name);
     if (!command_has(j->command, COMMAND_OPTION_USUAL_PLACE)) {
         r->file_name = mem_strdup(name);
     } else if (j->copy != NULL &&
@@ -240,8 +242,11 @@ void versionplace_build(struct versionjob *j)
                          .record = r,
                          .files = j->files,
                          .is_canceled = &j->task.is_stopped};
+    char *destination = mem_strdup(c->path);
 
-    if (choose_files(c, r, &j->err) == 0 && choose_place(j, r) == 0 &&
+    path_directory_add_slash(&destination);
+    if (choose_files(c, r, &j->err) == 0 &&
+        choose_place(j, r, destination) == 0 &&
         !versionpast_needs(j, r->chosen)) {
         j->err.code = checkout_run(&k, &j->err);
     }
@@ -253,6 +258,7 @@ void versionplace_build(struct versionjob *j)
                                                                     path);
         free(path);
     }
+    free(destination);
     bitfield_free(k.missing);
     item_record_free(r);
 }

@@ -66,33 +66,6 @@ bool follows_has_group(const struct core *c, const struct group *g)
     return c->follows != NULL && find(c, g, NULL, NULL) != NULL;
 }
 
-static char *choose_directory(const struct pending_follow *p,
-                              const struct follow_rule *before)
-{
-    char *component, *path;
-    size_t length;
-
-    if (p->task.command->path == NULL && before != NULL) {
-        return mem_strdup(before->terms.directory);
-    }
-    component = rule_place_component(p->task.command->group);
-    path = p->task.command->path != NULL ? mem_strdup(p->task.command->path)
-           : core_is_of_screen(p->task.core, p->task.command->request)
-               ? mem_strdup(p->usual)
-               : mem_printf("%s/%s", p->usual, component);
-    (void)place_resolve_parents(&path);
-    for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
-        path[--length] = '\0';
-    }
-    /* Copies are stored under the earlier spelling, which may have dots. */
-    if (before != NULL &&
-        place_is_spelled_alike(path, before->terms.directory)) {
-        mem_set_string(&path, before->terms.directory);
-    }
-    free(component);
-    return path;
-}
-
 /* Whether `path` is the copy's own path or its parent directory. */
 static bool is_place_of(const char *path, const struct index_row *row)
 {
@@ -398,10 +371,30 @@ static struct path_survey *list_places(const struct pending_follow *p,
     return d;
 }
 
-/* Examine the rule's directory if that is needed, and then begin the rule. */
-static void examine_directory(struct pending_follow *p, const struct group *g)
+static void respell_directory(char **directory, const struct follow_rule *model)
 {
-    p->directory = choose_directory(p, find_model(p, g));
+    char *path = *directory;
+
+    for (size_t n = strlen(path); n > 1 && path[n - 1] == '/'; n--) {
+        path[n - 1] = '\0';
+    }
+    /* Copies are stored under the earlier spelling, which may have dots. */
+    if (model != NULL && place_is_spelled_alike(path, model->terms.directory)) {
+        mem_set_string(directory, model->terms.directory);
+    }
+}
+
+/* Examine the rule's directory if that is needed, and then begin the rule. */
+static void examine_directory(void *task)
+{
+    struct pending_follow *p = task;
+    const struct group *g = group_find(p->task.core, p->task.command->group);
+
+    if (g == NULL) {
+        task_end(&p->task, P2P_EACCES, _("you are not in its group"));
+        return;
+    }
+    respell_directory(&p->directory, find_model(p, g));
     p->db = profile_db(p->task.core->profile);
     if (command_has(p->task.command, COMMAND_OPTION_ONCE)) {
         p->start = list_places(p, g);
@@ -417,6 +410,45 @@ static void examine_directory(struct pending_follow *p, const struct group *g)
         task_read(&p->task, DISK_NORMAL, examine_work, on_examined);
     } else {
         on_examined(p);
+    }
+}
+
+static void resolve_work(void *task)
+{
+    struct pending_follow *p = task;
+
+    (void)place_resolve_parents(&p->directory);
+}
+
+/* The caller frees the result. */
+static char *name_directory(const struct pending_follow *p)
+{
+    const struct command *command = p->task.command;
+    char *component, *path;
+
+    if (command->path != NULL) {
+        return mem_strdup(command->path);
+    }
+    if (core_is_of_screen(p->task.core, command->request)) {
+        return mem_strdup(p->usual);
+    }
+    component = rule_place_component(command->group);
+    path = mem_printf("%s/%s", p->usual, component);
+    free(component);
+    return path;
+}
+
+static void choose_directory(struct pending_follow *p, const struct group *g)
+{
+    const struct follow_rule *model = find_model(p, g);
+    const bool inherits = p->task.command->path == NULL && model != NULL;
+
+    p->directory =
+        inherits ? mem_strdup(model->terms.directory) : name_directory(p);
+    if (!inherits && strstr(p->directory, "/..") != NULL) {
+        task_read(&p->task, DISK_NORMAL, resolve_work, examine_directory);
+    } else {
+        examine_directory(p);
     }
 }
 
@@ -573,7 +605,7 @@ static void on_first_list(void *arg, int code, const char *text,
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
         p->item = f != NULL ? catalog_listing(f) : (struct listing){0};
-        examine_directory(p, g);
+        choose_directory(p, g);
         return;
     }
     task_free(&p->task);

@@ -17,7 +17,6 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/store/place.h"
 #include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_target.h"
@@ -26,6 +25,7 @@
 #include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_query.h"
 #include "engine/sync/path_check/path_verdict.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -347,26 +347,30 @@ static void compare_paths(const struct gathering *g,
     if (o->target != TARGET_NAMED || copy->verdict == PATH_DISK_ABSENT) {
         return;
     }
-    copy->shares_disk =
-        place_is_on_disk_of(o->destination->directory, row->directory);
+    copy->shares_disk = path_query_is_on_disk_of(
+        &o->attempt->queries, o->destination->directory, row->directory);
     if (copy->has_changed || copy->verdict == PATH_LACKS_FILES) {
         g->facts->destination.had_copy |= had_copy(o, row, name);
     }
 }
 
-/* Whether `row`, a secondary copy of the item of `l`, may become main again: it
- * was the main copy once, and the item has either no main copy, or a completed
- * download whose path is missing. */
-static bool may_be_main_again(struct core *c, const struct index_row *row,
-                              const struct listing *l)
+/* Whether the secondary copy `row` may become main again: it was the main copy
+ * once, and the item has either no main copy, or a completed download whose
+ * path is missing. */
+static bool may_be_main_again(const struct gathering *g,
+                              const struct index_row *row)
 {
-    struct profiledb *db = profile_db(c->profile);
-    const struct index_row *rival = index_main(c->index, l, INDEX_ANY_KIND);
+    struct request_attempt *a = g->request->attempt;
+    const struct index_row *rival =
+        index_main(g->core->index, &a->listing, INDEX_ANY_KIND);
 
-    return item_base_was_main(db, row->copy) &&
-           (rival == NULL ||
-            (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
-             place_is_missing(db, rival->directory, rival->file_name, NULL)));
+    if (!item_base_was_main(profile_db(g->core->profile), row->copy)) {
+        return false;
+    }
+    return rival == NULL ||
+           (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
+            path_query_is_missing(&a->queries, rival->directory,
+                                  rival->file_name));
 }
 
 static void examine_copy(const struct gathering *g, const struct index_row *row,
@@ -380,8 +384,7 @@ static void examine_copy(const struct gathering *g, const struct index_row *row,
     }
     if (!copy->is_main && o->traits->chooses_role && o->attempt->is_listed &&
         !copy->is_outside_rules) {
-        copy->may_be_main_again =
-            may_be_main_again(g->core, row, &o->attempt->listing);
+        copy->may_be_main_again = may_be_main_again(g, row);
     }
 }
 
@@ -397,8 +400,9 @@ static void examine_destination(const struct gathering *g)
     }
     row = g->rows[plan_target_main_download(f) - f->copies];
     f->destination.has_unknown_files =
-        place_exists(o->destination->directory,
-                     o->file_name != NULL ? o->file_name : row->file_name) &&
+        path_query_exists(&o->attempt->queries, o->destination->directory,
+                          o->file_name != NULL ? o->file_name
+                                               : row->file_name) &&
         !had_copy(o, row, o->file_name);
 }
 
@@ -465,6 +469,7 @@ void item_facts_gather(const struct open_request *o, struct item_facts *out)
         }
         examine_destination(&g);
     }
+    out->has_open_queries = o->attempt != NULL && o->attempt->queries.are_open;
     free(g.rows);
 }
 

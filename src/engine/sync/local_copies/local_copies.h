@@ -270,6 +270,7 @@ struct copy_location {
     const struct bitfield *good;        /* as in struct item_record */
     struct item_layout *layout;         /* with `stamps` */
     bool stays_download;                /* `remove` then needs --delete */
+    bool has_exact_times; /* without `stamps`: guard_works_at() is true there */
 };
 
 /* Point the row at the path from which the user has shared the whole item,

@@ -117,6 +117,7 @@ struct item_facts {
     struct rival_facts rival;
     struct copy_facts *copies;
     size_t copy_count;
+    bool has_open_queries; /* a worker has yet to read some of these facts */
 };
 
 #endif /* P2P_ENGINE_PLAN_FACTS_H */

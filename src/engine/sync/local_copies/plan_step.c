@@ -541,6 +541,10 @@ static void choose(struct planning *p)
 {
     const struct copy_facts *copy;
 
+    if (p->facts->has_open_queries) {
+        take(p, STEP_QUERY_PATHS, NULL);
+        return;
+    }
     if (overrides_download(p)) {
         return;
     }
@@ -579,6 +583,7 @@ const char *plan_step_name(enum step_kind kind)
     static const char *const names[STEP_KINDS] = {
         [STEP_WAIT] = "wait",
         [STEP_OPEN] = "open the copy",
+        [STEP_QUERY_PATHS] = "compare the paths",
         [STEP_CHECK_PATH] = "check the path",
         [STEP_CHECK_PATH_AGAIN] = "check the path again",
         [STEP_CHECK_DESTINATION] = "check the destination",

@@ -12,6 +12,7 @@ enum step_kind {
 
     /* Learn more. */
     STEP_OPEN,
+    STEP_QUERY_PATHS,
     STEP_CHECK_PATH,
     STEP_CHECK_PATH_AGAIN,
     STEP_CHECK_DESTINATION,

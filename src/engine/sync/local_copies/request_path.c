@@ -3,7 +3,6 @@
 
 #include "engine/sync/local_copies/request_path.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,12 +14,12 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/path_check/path_query.h"
 #include "engine/sync/transfer/transfer_names.h"
-#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
@@ -139,46 +138,61 @@ static bool is_copy(const struct open_request *o, const char *directory,
            item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
 
+static bool may_be_meant(const struct open_request *o,
+                         const struct index_row *row)
+{
+    if (row->pending != NULL || !index_is_of(row, &o->attempt->listing)) {
+        return false;
+    }
+    return o->file_name != NULL ? strcmp(o->file_name, row->file_name) == 0
+                                : row->has_own_name;
+}
+
+/* The disk of a copy that is known to be unavailable is not touched. */
+static bool is_in_target(const struct open_request *o,
+                         const struct index_row *row)
+{
+    const char *directory = o->destination->directory;
+
+    if (row->is_away) {
+        return place_is_spelled_alike(row->directory, directory);
+    }
+    return path_query_is_same(&o->attempt->queries, row->directory, directory);
+}
+
 /* If the target is another path to the directory of an existing copy, switches
  * to the path that the copy's row has, so that the copy is recognised. */
 static void respell_target(struct open_request *o)
 {
+    struct index *x = o->all->core->index;
     const struct index_row *row = NULL, *found = NULL;
 
-    while (o->request != 0 && (row = index_named_copy(o->all->core->index,
-                                                      o->name, row)) != NULL) {
-        if (row->pending != NULL || !index_is_of(row, &o->attempt->listing) ||
-            (o->file_name != NULL ? strcmp(o->file_name, row->file_name) != 0
-                                  : !row->has_own_name)) {
-            continue;
-        }
-        if (strcmp(row->directory, o->destination->directory) == 0) {
+    while ((row = index_named_copy(x, o->name, row)) != NULL) {
+        if (may_be_meant(o, row) &&
+            strcmp(row->directory, o->destination->directory) == 0) {
             return;
         }
-        found =
-            transfer_row_is_in(row, o->destination->directory) ? row : found;
     }
-    if (found != NULL) {
+    while ((row = index_named_copy(x, o->name, row)) != NULL) {
+        if (may_be_meant(o, row) && is_in_target(o, row)) {
+            found = row;
+        }
+    }
+    if (found != NULL && !o->attempt->queries.are_open) {
         request_queue_set_destination(o, found->directory, o->file_name);
     }
 }
 
-/* Whether the directory `path` has this item's extended attribute
- * (xattr_tag.h). This does I/O on the loop's thread, so it is tried only for a
- * command, which has just examined that path. */
+/* A command's path may be a copy that this profile does not know. */
 static bool has_mark(const struct open_request *o, const char *path)
 {
-    const int dir =
-        o->request != 0
-            ? open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
-            : -1;
     uint8_t item[XATTR_TAG_ITEM];
-    struct xattr_tag found;
-    const bool is_marked = dir >= 0 && xattr_tag_read(dir, ".", &found);
 
-    fd_close(dir);
+    if (o->request == 0) {
+        return false;
+    }
     xattr_tag_item(o->group_id, o->by, o->name, item);
-    return is_marked && memcmp(found.item, item, sizeof item) == 0;
+    return path_query_has_mark(&o->attempt->queries, path, item);
 }
 
 /* If the target directory is itself a copy of the item, makes its parent the
@@ -198,12 +212,18 @@ static void step_out_of_copy(struct open_request *o)
     free(above);
 }
 
-void request_path_fix_target(struct open_request *o, bool is_folder)
+void request_path_fix_target(struct open_request *o)
 {
-    if (o->target != TARGET_ANYWHERE && o->file_name == NULL && is_folder) {
+    struct request_attempt *a = o->attempt;
+
+    if (o->target == TARGET_ANYWHERE) {
+        return;
+    }
+    if (o->file_name == NULL && a->is_folder) {
         step_out_of_copy(o);
     }
-    if (o->target != TARGET_ANYWHERE) {
+    if (o->request != 0 && !a->queries.are_open) {
         respell_target(o);
     }
+    a->has_raw_target = a->queries.are_open;
 }

@@ -35,7 +35,8 @@ const char *request_path_name(const struct open_request *o,
 
 /* Normalises a named destination. A target directory that is itself a copy of
  * the folder means that copy, not a new one inside it. A command's path that
- * leads to an existing copy is respelled as that copy's row has it. */
-void request_path_fix_target(struct open_request *o, bool is_folder);
+ * leads to an existing copy is respelled as that copy's row has it. If that
+ * needs facts from the disk, it sets `has_raw_target`, and must be repeated. */
+void request_path_fix_target(struct open_request *o);
 
 #endif /* P2P_ENGINE_REQUEST_PATH_H */

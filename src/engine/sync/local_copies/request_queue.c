@@ -73,6 +73,7 @@ struct index_row *request_queue_row(const struct open_request *o)
 void request_queue_free_attempt(struct request_attempt *a)
 {
     manifest_free(a->manifest);
+    path_queries_clear(&a->queries);
     free(a->words);
     free(a->directory);
     free(a->file_name);

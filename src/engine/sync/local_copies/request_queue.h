@@ -11,6 +11,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_query.h"
 #include "engine/sync/path_check/path_verdict.h"
 #include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/copy_request.h"
@@ -72,15 +73,18 @@ struct request_attempt {
     void (*on_answer)(struct open_request *o, const struct group *ready);
     struct request_turn turn;
     struct path_finding look;
-    unsigned absences;          /* checks that found the disk unmounted */
-    struct index_key forgotten; /* the last copy forgotten in its favour */
-    struct index_key row;       /* row of the transfer that it waits for */
-    enum item_claim claim;      /* whether a new copy becomes the main one */
-    bool has_forgotten_main;    /* one such copy was the main one */
-    bool is_busy;               /* a callback is outstanding */
-    bool asks_tracker;          /* that callback may wait for the tracker */
-    bool is_listed;             /* `listing` is set */
-    bool is_new;                /* the transfer was created for it */
+    struct path_queries queries; /* as old as `look` */
+    unsigned absences;           /* checks that found the disk unmounted */
+    struct index_key forgotten;  /* the last copy forgotten in its favour */
+    struct index_key row;        /* row of the transfer that it waits for */
+    enum item_claim claim;       /* whether a new copy becomes the main one */
+    bool has_forgotten_main;     /* one such copy was the main one */
+    bool is_busy;                /* a callback is outstanding */
+    bool asks_tracker;           /* that callback may wait for the tracker */
+    bool is_listed;              /* `listing` is set */
+    bool is_folder;              /* that is a folder's */
+    bool has_raw_target;  /* request_path_fix_target() awaits `queries` */
+    bool is_new;          /* the transfer was created for it */
     bool has_resumed;     /* the copy that it joined was paused or complete */
     bool is_update;       /* it updates an older version in place */
     bool has_joined_rule; /* it joined a follow rule's update */

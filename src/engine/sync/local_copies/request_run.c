@@ -64,7 +64,8 @@ static void set_version(struct open_request *o, const struct listing *l,
     snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
     request_store_bind(o, l);
     request_store_inherit_place(o);
-    request_path_fix_target(o, is_folder);
+    a->is_folder = is_folder;
+    request_path_fix_target(o);
 }
 
 /* A typed name that matches no item may be FOLDER/PATH, which means --only PATH

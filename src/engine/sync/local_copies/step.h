@@ -25,7 +25,7 @@ enum step_end {
 typedef enum step_end step_fn(const struct running_step *s);
 
 /* step_learn.c */
-step_fn step_learn_wait, step_learn_open, step_learn_path,
+step_fn step_learn_wait, step_learn_open, step_learn_queries, step_learn_path,
     step_learn_path_again, step_learn_destination, step_learn_lineage,
     step_learn_manifest, step_learn_group;
 

@@ -3,6 +3,7 @@
 
 #include "engine/sync/local_copies/step_duplicate.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
@@ -11,34 +12,45 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/step_role.h"
+#include "engine/sync/path_check/path_query.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "util/mem.h"
 
-/* Whether two rows are the same copy under two spellings of its directory.
- * Resolving symbolic links may block, so it is done only if a worker has
- * already seen both paths. */
-static bool is_duplicate(const struct index_row *a, const struct index_row *b)
+/* The search for a duplicate of one copy. */
+struct duplicate_search {
+    struct core *core;
+    struct index_key key;
+    struct path_queries queries;
+};
+
+static bool is_finished(const struct index_row *row)
 {
-    return a != b && memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&
-           a->state != INDEX_INCOMPLETE && b->state != INDEX_INCOMPLETE &&
-           !transfer_is_going(a->transfer) && !transfer_is_going(b->transfer) &&
-           strcmp(a->file_name, b->file_name) == 0 &&
-           strcmp(a->directory, b->directory) != 0 &&
-           (a->was_here && b->was_here
-                ? place_is_same
-                : place_is_spelled_alike)(a->directory, b->directory);
+    return row->state != INDEX_INCOMPLETE && !transfer_is_going(row->transfer);
 }
 
-void step_duplicate_join(struct core *c, struct index_row *row)
+/* Whether two rows are the same copy under two spellings of its directory.
+ * Symbolic links are resolved only once both paths have been seen, since a
+ * missing disk may hang. */
+static bool is_duplicate(struct path_queries *queries,
+                         const struct index_row *a, const struct index_row *b)
 {
-    struct index_row *stale = NULL, *kept = row;
+    const bool are_alike = memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&
+                           strcmp(a->file_name, b->file_name) == 0;
+
+    if (!are_alike || !is_finished(a) || !is_finished(b) ||
+        strcmp(a->directory, b->directory) == 0) {
+        return false;
+    }
+    return a->was_here && b->was_here
+               ? path_query_is_same(queries, a->directory, b->directory)
+               : place_is_spelled_alike(a->directory, b->directory);
+}
+
+static void join(struct core *c, struct index_row *row, struct index_row *stale)
+{
+    struct index_row *kept = row;
     bool claims, is_running;
 
-    do {
-        stale = index_named_copy(c->index, row->name, stale);
-    } while (stale != NULL && !is_duplicate(row, stale));
-    if (stale == NULL) {
-        return;
-    }
     if (stale->is_original || stale->serial > row->serial ||
         (stale->serial == row->serial && stale->role == INDEX_MAIN)) {
         kept = stale;
@@ -56,6 +68,36 @@ void step_duplicate_join(struct core *c, struct index_row *row)
     if (claims && kept->role == INDEX_MAIN) {
         local_copies_set_running(c, kept, is_running);
     }
+}
+
+static void search(void *duplicate_search)
+{
+    struct duplicate_search *s = duplicate_search;
+    struct core *c = s->core;
+    struct index_row *row =
+        c->is_stopping ? NULL : index_find(c->index, &s->key);
+    struct index_row *other = NULL;
+
+    if (row != NULL) {
+        do {
+            other = index_named_copy(c->index, row->name, other);
+        } while (other != NULL && !is_duplicate(&s->queries, row, other));
+    }
+    if (other != NULL) {
+        join(c, row, other);
+    } else if (s->queries.are_open) {
+        path_queries_answer(&s->queries, c, search, s);
+        return;
+    }
+    path_queries_clear(&s->queries);
+    free(s);
+}
+
+void step_duplicate_join(struct core *c, struct index_row *row)
+{
+    const struct duplicate_search s = {.core = c, .key = row->key};
+
+    search(mem_dup(&s, sizeof s));
 }
 
 void step_duplicate_join_all(struct core *c)

@@ -8,7 +8,7 @@
 struct core;
 struct index_row;
 
-/* May free `row`. */
+/* May free `row`, now or after a worker has compared the paths. */
 void step_duplicate_join(struct core *c, struct index_row *row);
 void step_duplicate_join_all(struct core *c);
 

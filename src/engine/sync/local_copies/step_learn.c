@@ -12,10 +12,12 @@
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_path.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/step.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/path_check/path_look.h"
+#include "engine/sync/path_check/path_query.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "wire/manifest.h"
@@ -49,6 +51,28 @@ enum step_end step_learn_open(const struct running_step *s)
     return STEP_DONE;
 }
 
+static void on_queried(void *attempt)
+{
+    struct open_request *o = request_attempt_resume(attempt);
+
+    if (o == NULL) {
+        return;
+    }
+    if (o->attempt->has_raw_target) {
+        request_path_fix_target(o);
+    }
+    o->attempt->on_answer(o, NULL);
+}
+
+enum step_end step_learn_queries(const struct running_step *s)
+{
+    struct open_request *o = s->request;
+
+    path_queries_answer(&o->attempt->queries, o->all->core, on_queried,
+                        request_attempt_await(o, false));
+    return STEP_RETURNED;
+}
+
 static void on_looked(void *attempt, enum path_verdict verdict, const char *why)
 {
     struct open_request *o = request_attempt_resume(attempt);
@@ -69,6 +93,7 @@ enum step_end step_learn_path(const struct running_step *s)
     struct open_request *o = s->request;
 
     o->attempt->look.row = s->row->key;
+    path_queries_clear(&o->attempt->queries);
     path_look_if(o->all->core, s->row, s->plan->looks_inside, on_looked,
                  request_attempt_await(o, false));
     return STEP_RETURNED;

@@ -23,6 +23,7 @@ enum { STEPS_MAX = 32 };
 static step_fn *const steps[STEP_KINDS] = {
     [STEP_WAIT] = step_learn_wait,
     [STEP_OPEN] = step_learn_open,
+    [STEP_QUERY_PATHS] = step_learn_queries,
     [STEP_CHECK_PATH] = step_learn_path,
     [STEP_CHECK_PATH_AGAIN] = step_learn_path_again,
     [STEP_CHECK_DESTINATION] = step_learn_destination,

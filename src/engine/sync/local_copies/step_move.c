@@ -7,7 +7,6 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -47,7 +46,7 @@ static void set_place(struct item_record *r, const struct copy_location *at)
     mem_set_string(&r->file_name, at->name);
     item_set_key(r);
     if (at->stamps == NULL) {
-        if (!guard_works_at(r->directory, r->file_name)) {
+        if (!at->has_exact_times) {
             invalidate_stamps(r);
         }
         return;

@@ -9,6 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/guard.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
@@ -28,6 +29,7 @@ struct relocate {
     struct relocate_setup setup;
     char *path, *parent; /* `parent` ends with a slash */
     char *found;
+    bool has_exact_times; /* guard_works_at() there */
 };
 
 static void relocate_free(void *job)
@@ -56,6 +58,7 @@ static void search(void *job)
             !exclusion_is_temporary(x->d_name) &&
             mounts_directory_id(dirfd(list), x->d_name) == r->setup.id) {
             r->found = mem_printf("%s%s", r->parent, x->d_name);
+            r->has_exact_times = guard_works_at(r->parent, x->d_name);
         }
     }
     closedir(list);
@@ -73,12 +76,14 @@ struct index_row *relocate_find_row(const struct relocate_setup *from)
 
 /* Refuse while a share of the old path is running, since that share would store
  * its row there. */
-int relocate_move(const struct relocate_setup *from, const char *to)
+int relocate_move(const struct relocate_setup *from, const char *to,
+                  bool has_exact_times)
 {
     struct core *c = from->core;
     struct index_row *row = relocate_find_row(from);
     const char *slash = strrchr(to, '/');
     const struct sharecmd *s;
+    struct copy_location at;
     size_t cursor = 0;
     char *directory;
     bool is_moved;
@@ -102,10 +107,10 @@ int relocate_move(const struct relocate_setup *from, const char *to)
     if (row != NULL) {
         sharing_move_notes(c, row, to);
     }
-    is_moved = row == NULL ||
-               local_copies_move(c, row,
-                                 &(struct copy_location){.directory = directory,
-                                                         .name = slash + 1});
+    at = (struct copy_location){.directory = directory,
+                                .name = slash + 1,
+                                .has_exact_times = has_exact_times};
+    is_moved = row == NULL || local_copies_move(c, row, &at);
     free(directory);
     return is_moved ? 0 : row->transfer != NULL ? P2P_EBUSY : P2P_ENOENT;
 }
@@ -122,7 +127,8 @@ static void on_searched(void *job)
                                 r)) {
             return;
         }
-        s->on_done(s->arg, relocate_move(s, r->found), r->found);
+        s->on_done(s->arg, relocate_move(s, r->found, r->has_exact_times),
+                   r->found);
     }
     relocate_free(r);
 }

@@ -36,8 +36,10 @@ void relocate_cancel(struct relocate *r);
 struct index_row *relocate_find_row(const struct relocate_setup *from);
 
 /* Move the item to the known path `to`, without a search. Returns the same
- * codes as on_done. Call transfer_read_first() for the row beforehand. */
-int relocate_move(const struct relocate_setup *from, const char *to);
+ * codes as on_done. Call transfer_read_first() for the row beforehand.
+ * `has_exact_times` is that of struct copy_location. */
+int relocate_move(const struct relocate_setup *from, const char *to,
+                  bool has_exact_times);
 
 /* If the folder at `path`, whose mounts_directory_id() is `id`, was renamed
  * within its parent directory and its watch in `group` has yet to follow,

@@ -5,6 +5,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -13,6 +15,7 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/store/place.h"
 #include "util/fd.h"
+#include "util/mem.h"
 
 #define SECOND_NS INT64_C(1000000000)
 
@@ -53,6 +56,18 @@ struct path_directory path_directory_examine(const char *path, bool is_download)
     }
     fd_close(dir);
     return d;
+}
+
+void path_directory_add_slash(char **path)
+{
+    char *typed = *path;
+    struct stat status;
+
+    if (stat(typed, &status) == 0 && S_ISDIR(status.st_mode) &&
+        typed[strlen(typed) - 1] != '/') {
+        *path = mem_printf("%s/", typed);
+        free(typed);
+    }
 }
 
 int64_t path_directory_arrival_ns(const struct index_row *row)

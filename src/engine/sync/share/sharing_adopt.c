@@ -245,8 +245,12 @@ static bool move_here(const struct sharecmd *s, struct index_row *row)
     struct item_layout *layout = sharing_layout(s);
     const bool is_moved = local_copies_move(
         s->core, row,
-        &(struct copy_location){s->directory, s->name, s->stamps, s->good,
-                                layout, s->resumes});
+        &(struct copy_location){.directory = s->directory,
+                                .name = s->name,
+                                .stamps = s->stamps,
+                                .good = s->good,
+                                .layout = layout,
+                                .stays_download = s->resumes});
 
     layout_unref(layout);
     return is_moved;

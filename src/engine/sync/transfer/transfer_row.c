@@ -166,12 +166,6 @@ int transfer_row_choose(struct core *c, const char *group, const char *name,
 
 /* For a copy that is known to be unavailable, only the spelling is compared, so
  * that its disk is not touched. */
-bool transfer_row_is_in(const struct index_row *row, const char *directory)
-{
-    return (row->is_away ? place_is_spelled_alike
-                         : place_is_same)(row->directory, directory);
-}
-
 bool transfer_row_is_at(const struct index_row *row, const char *path)
 {
     char *own = mem_join(row->directory, row->file_name);

@@ -33,9 +33,8 @@ int transfer_row_choose(struct core *c, const char *group, const char *name,
 int transfer_row_of_command(struct core *c, const struct command *command,
                             struct index_row **out, struct err *e);
 
-/* Whether the copy lies in `directory`, or at `path`, however that is spelled.
- * May block on the disk. */
-bool transfer_row_is_in(const struct index_row *row, const char *directory);
+/* Whether the copy lies at `path`, however that is spelled. May block on the
+ * disk. */
 bool transfer_row_is_at(const struct index_row *row, const char *path);
 
 /* Copy the row's signed listing to `out`; for an idle item it is read from the
