@@ -8,13 +8,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
@@ -103,9 +103,9 @@ static void begin_removal(unsigned place)
 
 static bool is_locked(unsigned place)
 {
-    return copylocks_holder(transfer_pool_locks(sim_core()),
-                            apart_row(sim_core(), place)->copy,
-                            COPYLOCK_FILES) != NULL;
+    return local_copies_lock_holder(sim_core(),
+                                    apart_row(sim_core(), place)->copy,
+                                    COPYLOCK_FILES) != NULL;
 }
 
 static void run_revert_until(unsigned place, bool has_lock)
@@ -444,9 +444,8 @@ static void restore_beside_silent_tracker(void)
     download_two_versions(HOME);
     expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
     begin_watch_share(SIM_ITEM);
-    share =
-        copylocks_holder(transfer_pool_locks(sim_core()),
-                         apart_row(sim_core(), HOME)->copy, COPYLOCK_SHARING);
+    share = local_copies_lock_holder(
+        sim_core(), apart_row(sim_core(), HOME)->copy, COPYLOCK_SHARING);
     while (share->holds_up == COPYLOCK_FILES) {
         run_steps(1);
     }

@@ -385,6 +385,7 @@ bool sim_step(int64_t until_ms)
     if (job_count > 0 &&
         (t == NULL || t->due_ms > world->now_ms || schedule_chance(50))) {
         run_job(choose_job());
+        row_changes_check();
         return true;
     }
     if (t == NULL || (t->due_ms > until_ms && t->due_ms > world->now_ms)) {
@@ -393,5 +394,6 @@ bool sim_step(int64_t until_ms)
     world->now_ms = t->due_ms > world->now_ms ? t->due_ms : world->now_ms;
     timer_stop(t);
     t->cb(t->arg);
+    row_changes_check();
     return true;
 }

@@ -572,6 +572,9 @@ void check_files_whole(void);
 void check_no_leftovers(unsigned place);
 void check_no_false_edits(const char *top);
 
+/* row_changes.c: fails if a row has changed outside a step. */
+void row_changes_check(void);
+
 /* idleness.c: lets time pass, in which a stuck rule may hardly run. */
 void idleness_check(void);
 void idleness_note_probe(void);

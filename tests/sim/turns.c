@@ -32,7 +32,13 @@
 
 enum { ACTS = 120, SLICE_MS = 10000, QUIET_ROUNDS = 12, ROUNDS_MAX = 200 };
 enum { EDIT_OPEN = 10, EDIT_FOLDER = 14, EDITS }; /* before: plain edits */
-enum task { TASK_SET_UP, TASK_SEE_EDIT, TASK_RUN_BRIEFLY, TASK_RUN, TASK_SHOW };
+enum turn_task {
+    TASK_SET_UP,
+    TASK_SEE_EDIT,
+    TASK_RUN_BRIEFLY,
+    TASK_RUN,
+    TASK_SHOW
+};
 
 static struct computer {
     pid_t pid; /* 0: it is off */
@@ -111,7 +117,7 @@ static void set_up(void)
     must((struct command){.kind = COMMAND_FOLLOW, .path = place_directory(0)});
 }
 
-static void do_task(enum task task)
+static void do_task(enum turn_task task)
 {
     const int64_t until_ms = world->now_ms + SLICE_MS;
     unsigned steps = task == TASK_RUN ? UINT32_MAX : sim_below(40);
@@ -132,7 +138,7 @@ static _Noreturn void live(int socket)
 {
     struct core *c = sim_start_engine();
     bool was_away = played_group_is_away();
-    enum task task;
+    enum turn_task task;
 
     while (read(socket, &task, sizeof task) > 0) {
         played_group_catch_up(!was_away);
@@ -191,7 +197,7 @@ static void set_held(bool is_held)
     free(top);
 }
 
-static void run(unsigned computer, enum task task)
+static void run(unsigned computer, enum turn_task task)
 {
     struct computer *k = &computers[computer];
     int status = 0;

@@ -3,13 +3,13 @@
  * that nobody else has it. */
 #include "config.h"
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/removal.h"
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/plan.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -25,8 +25,7 @@ static void check_holder(const char *what, const uint8_t *copy,
     do {
         t = tasks_next(sim_core(), NULL, t);
     } while (t != NULL && t != disk_current_job());
-    holder =
-        copylocks_holder(transfer_pool_locks(sim_core()), copy, COPYLOCK_FILES);
+    holder = local_copies_lock_holder(sim_core(), copy, COPYLOCK_FILES);
     if ((holder != NULL ? holder->arg : NULL) != t) {
         sim_fail("%s of a %s in %s lacks the lock", what,
                  t != NULL ? "command" : "transfer", directory);

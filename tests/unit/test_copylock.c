@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
+#include "engine/sync/local_copies/lock_table.h"
 #include "lib/corelab.h"
 
 enum { HOME, STICK, OTHER_ITEM, COPIES, LOCKS = 3 };

@@ -214,11 +214,51 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
 }
 
 /* Only real shares take a lock. */
-struct copylocks *transfer_pool_locks(const struct core *c)
+void local_copies_lock(struct core *c, struct copylock *l,
+                       struct copylock_target target,
+                       void (*on_held)(void *arg), void *arg)
 {
-    (void)c;
+    (void)c, (void)l, (void)target, (void)on_held, (void)arg;
+    fail();
+}
+
+void local_copies_lock_for_share(struct core *c, struct copylock *l,
+                                 struct copylock_target target)
+{
+    (void)c, (void)l, (void)target;
+    fail();
+}
+
+void local_copies_unlock(struct copylock *l)
+{
+    (void)l;
+    fail();
+}
+
+const struct copylock *local_copies_lock_holder(const struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                unsigned scope)
+{
+    (void)c, (void)copy, (void)scope;
     fail();
     return NULL;
+}
+
+const struct copylock *local_copies_find_writer(struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                uint64_t request)
+{
+    (void)c, (void)copy, (void)request;
+    fail();
+    return NULL;
+}
+
+bool local_copies_is_lock_wanted(const struct core *c,
+                                 const uint8_t copy[INDEX_HASH], unsigned scope)
+{
+    (void)c, (void)copy, (void)scope;
+    fail();
+    return false;
 }
 
 void local_copies_forget(struct core *c, struct index_row *row,

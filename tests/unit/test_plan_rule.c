@@ -131,7 +131,7 @@ static struct followed_copy draw_copy(void)
     copy.is_open = chance(50);
     copy.is_opening = copy.is_open && chance(20);
     copy.is_going = copy.is_open && chance(10);
-    copy.is_promised = copy.is_open && chance(20);
+    copy.is_awaited = copy.is_open && chance(20);
     copy.is_elsewhere = chance(40);
     copy.has_rival = chance(20);
     copy.is_lost = copy.is_away && !copy.is_original && chance(30);
@@ -245,8 +245,8 @@ static void plan_result_table(void **state)
         enum result_step step;
     } cases[] = {
         {{OUTCOME_COMPLETE, .has_command = true}, RESULT_ANSWER},
-        {{OUTCOME_COMPLETE, .has_joined_rule = true}, RESULT_ANSWER},
-        {{OUTCOME_COMPLETE, .has_command = true, .has_joined_rule = true},
+        {{OUTCOME_COMPLETE, .was_obstructed = true}, RESULT_ANSWER},
+        {{OUTCOME_COMPLETE, .has_command = true, .was_obstructed = true},
          RESULT_PLAN_AGAIN},
         {{OUTCOME_COMPLETE, .has_command = true, .lacks_asked_files = true},
          RESULT_FAIL},

@@ -166,26 +166,29 @@ static struct item_facts gather(const struct model *m,
 /* ---- Steps -------------------------------------------------------------- */
 
 /* The event that a step waits for must be one that will come. */
-static void wake(struct model_copy *c, enum step_event event)
+static void wake(struct model_copy *c, enum obstacle obstacle)
 {
-    switch (event) {
-    case EVENT_COPY_OPENED:
+    REQUIRE((obstacle_type(obstacle)->ends & ENDS_WITH_COPY) != 0);
+    switch (obstacle) {
+    case OBSTACLE_OPENING:
         REQUIRE(c->activity == OPENING || c->activity == BEING_CREATED);
         break;
-    case EVENT_COPY_CHECKED:
+    case OBSTACLE_CHECKING:
         REQUIRE(c->activity == CHECKING);
         break;
-    case EVENT_COPY_COMPLETE:
+    case OBSTACLE_OTHER_DOWNLOAD:
         REQUIRE(c->is_incomplete);
         c->is_incomplete = false;
         return;
-    case EVENT_COPY_GONE:
+    case OBSTACLE_CLOSING:
         REQUIRE(c->activity == GOING);
         c->version = 0;
         break;
-    case EVENT_COPY_UNLOCKED:
+    case OBSTACLE_LOCKED:
         REQUIRE(c->activity == LOCKED);
         break;
+    default:
+        REQUIRE(!"the model knows the obstacle");
     }
     c->is_open = true;
     c->activity = IDLE;
@@ -297,7 +300,7 @@ static void take_step(struct model *m, struct model_request *r)
     r->progress.claim = step.claim;
     r->has_ended = step.kind >= STEP_JOIN;
     if (step.kind == STEP_WAIT) {
-        wake(c, step.event);
+        wake(c, step.obstacle);
         r->looked = step.voids_verdict ? -1 : r->looked;
     } else if (step.kind == STEP_TAKE_PATH) {
         take_path(r, path);

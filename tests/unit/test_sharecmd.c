@@ -11,7 +11,6 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
-#include "engine/core/state/copylock.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -20,6 +19,7 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/lock_table.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
@@ -274,10 +274,40 @@ static void resume(struct core *c, const struct copylock *l)
 
 static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
 
-struct copylocks *transfer_pool_locks(const struct core *c)
+void local_copies_lock(struct core *c, struct copylock *l,
+                       struct copylock_target target,
+                       void (*on_held)(void *arg), void *arg)
 {
     (void)c;
-    return locks;
+    copylock_take(locks, l, target, on_held, arg);
+}
+
+void local_copies_lock_for_share(struct core *c, struct copylock *l,
+                                 struct copylock_target target)
+{
+    (void)c;
+    copylock_share(locks, l, target);
+}
+
+void local_copies_unlock(struct copylock *l)
+{
+    copylock_release(l);
+}
+
+const struct copylock *local_copies_lock_holder(const struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                unsigned scope)
+{
+    (void)c;
+    return copylocks_holder(locks, copy, scope);
+}
+
+const struct copylock *local_copies_find_writer(struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                uint64_t request)
+{
+    (void)c;
+    return copylocks_find_writer(locks, copy, request);
 }
 
 void transfer_pass_waiters(struct transfer *t, struct transfer *next)
@@ -322,7 +352,7 @@ const char *transfer_file_name(const struct transfer *t)
     return "song";
 }
 
-void transfer_resume(struct transfer *t, uint64_t request)
+void local_copies_resume_copy(struct transfer *t, uint64_t request)
 {
     (void)t;
     here.answers = request;

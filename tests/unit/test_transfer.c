@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
@@ -29,6 +28,7 @@
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_events.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
@@ -37,6 +37,7 @@
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "engine/sync/transfer/transfer_yield.h"
 #include "lib/sample.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
@@ -1279,29 +1280,35 @@ static void transfer_remove_while_loading(void **state)
     assert_gone();
 }
 
-static void suspend_and_stop(void *transfer)
+static struct transfer_locks find_held(const struct core *c,
+                                       const struct index_row *row)
 {
-    transfer_update_suspend(transfer, "staging");
-    loop_stop(f.core.loop);
+    (void)c;
+    (void)row;
+    return (struct transfer_locks){.is_held = true, .is_wanted = true};
+}
+
+static void ignore_change(struct core *c, const struct index_row *row)
+{
+    (void)c;
+    (void)row;
 }
 
 /* Its storage is still that of the complete copy. */
 static void transfer_remove_while_reverting(void **state)
 {
-    struct copylock lock = {0};
-    const struct index_row *row;
+    static const struct transfer_events locked = {.find_locks = find_held,
+                                                  .on_changed = ignore_change};
 
     (void)state;
     start_sharing();
-    row = index_get(f.core.index, transfer_hash(f.t));
-    copylock_take(
-        transfer_pool_locks(&f.core), &lock,
-        (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
-        suspend_and_stop, f.t);
-    loop_run(f.core.loop, "test");
+    transfer_pool_report_to(&f.core, &locked);
+    transfer_yield_begin(f.t);
+    transfer_update_suspend(f.t, "staging");
     transfer_remove_data(f.t, false, 1, NULL);
     assert_null(f.on_forgotten);
-    copylock_release(&lock);
+    transfer_pool_report_to(&f.core, NULL);
+    transfer_yield_end(f.t);
     assert_waits(1);
     assert_int_equal(f.removal, FILEJOB_REMOVE_STAGING);
     forgotten(0);

@@ -11,9 +11,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -83,15 +83,14 @@ static bool is_being_shared(const struct index_row *row)
 
 static bool is_locked(const struct index_row *row)
 {
-    return copylocks_holder(transfer_pool_locks(sim_core()), row->copy,
-                            COPYLOCK_FILES) != NULL;
+    return local_copies_lock_holder(sim_core(), row->copy, COPYLOCK_FILES) !=
+           NULL;
 }
 
 static bool is_awaited(const struct index_row *row)
 {
     return !is_locked(row) &&
-           copylocks_is_wanted(transfer_pool_locks(sim_core()), row->copy,
-                               COPYLOCK_FILES);
+           local_copies_is_lock_wanted(sim_core(), row->copy, COPYLOCK_FILES);
 }
 
 static const struct {

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/takejob.h"
@@ -20,6 +19,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/versionfiles.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/lookup/inquiry.h"
@@ -142,7 +142,7 @@ static void take_clear(void *take)
     free(t->queue);
     free(t->placed);
     glimpse_end(t->task.glimpse);
-    copylock_release(&t->lock);
+    local_copies_unlock(&t->lock);
 }
 
 static const struct task_type take_task = {.size = sizeof(struct take),
@@ -226,7 +226,7 @@ static void on_placed(void *take)
     t->placed = mem_resize(t->placed, t->placed_count + 1, sizeof *t->placed);
     t->placed[t->placed_count++] = t->job.record->listing;
     takejob_reset(&t->job);
-    copylock_release(&t->lock);
+    local_copies_unlock(&t->lock);
     take_next(t);
 }
 
@@ -253,8 +253,7 @@ static void place(struct take *t)
     const struct copylock_target target = {t->job.folder.copy,
                                            t->task.item.name, COPYLOCK_FILES};
 
-    copylock_await(transfer_pool_locks(t->task.core), &t->lock, target,
-                   &t->task, on_locked);
+    local_copies_await_lock(&t->task, &t->lock, target, on_locked);
 }
 
 static void on_fetched(void *take, int code, const char *why,

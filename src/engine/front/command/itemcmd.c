@@ -529,8 +529,8 @@ static void each_transfer(void *arg)
     while ((row = index_next(c->index, NULL, &a->cursor)) != NULL) {
         struct transfer *t;
 
-        if (row->transfer == NULL &&
-            (row->state != INDEX_INCOMPLETE || a->act == transfer_pause)) {
+        if (row->transfer == NULL && (row->state != INDEX_INCOMPLETE ||
+                                      a->act == local_copies_pause_copy)) {
             continue;
         }
         if (transfer_must_wait(c, row)) {
@@ -573,13 +573,13 @@ void itemcmd_pause(struct core *c, const struct command *command)
               "arrive. 'follows' lists its rules, and 'unfollow' ends one."));
     }
     if (!fetches_pause(c, command)) {
-        one_or_all(c, command, transfer_pause);
+        one_or_all(c, command, local_copies_pause_copy);
     }
 }
 
 void itemcmd_resume(struct core *c, const struct command *command)
 {
-    one_or_all(c, command, transfer_resume);
+    one_or_all(c, command, local_copies_resume_copy);
 }
 
 void itemcmd_sequential(struct core *c, const struct command *command)
@@ -648,7 +648,7 @@ void itemcmd_stop_share(struct core *c, const struct command *command)
         fetches_pause(c, command) ? NULL : itemcmd_find(c, command);
 
     if (t != NULL) {
-        transfer_pause(t, command->request);
+        local_copies_pause_copy(t, command->request);
     }
 }
 

@@ -3,7 +3,6 @@
 
 #include "engine/front/command/repair.h"
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/repairjob.h"
@@ -13,6 +12,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/sync/lan/lan.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer_heal.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -64,8 +64,8 @@ static void repair_clear(void *arg)
         confirm(r, 0);
     }
     repairjob_close(&r->job);
-    copylock_release(&r->temporary);
-    copylock_release(&r->lock);
+    local_copies_unlock(&r->temporary);
+    local_copies_unlock(&r->lock);
 }
 
 static const struct task_type repair_task = {.size = sizeof(struct repair),
@@ -99,8 +99,7 @@ static void start_step(struct repair *r)
     const struct copylock_target target = {r->job.row.copy, r->task.item.name,
                                            COPYLOCK_FILES};
 
-    copylock_await(transfer_pool_locks(r->task.core), &r->lock, target,
-                   &r->task, on_locked);
+    local_copies_await_lock(&r->task, &r->lock, target, on_locked);
 }
 
 static void fetch(void *arg);
@@ -147,7 +146,7 @@ static void step_done(void *arg)
 
     glimpse_end(r->task.glimpse);
     r->task.glimpse = NULL;
-    copylock_release(&r->lock);
+    local_copies_unlock(&r->lock);
     if (r->job.count == 0) {
         transfer_when_open(c, index_get(c->index, r->job.row.hash), on_open, r);
     } else {
@@ -168,7 +167,7 @@ void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
     indexrow_listing(row, &r->task.item);
     r->job = (struct repairjob){
         .db = profile_db(c->profile), .row = row->key, .fd = -1};
-    if (copylock_try(transfer_pool_locks(c), &r->temporary, target)) {
+    if (local_copies_try_lock(c, &r->temporary, target)) {
         start_step(r);
     } else {
         task_end(&r->task, P2P_EBUSY, _("it is being repaired already"));

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/trash/trash.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -74,7 +74,7 @@ static void job_clear(void *arg)
 {
     struct trash_job *j = arg;
 
-    copylock_release(&j->lock);
+    local_copies_unlock(&j->lock);
     trash_choice_close(&j->choice);
     event_free(j->reply);
 }
@@ -156,7 +156,7 @@ static void restore_next(void *arg)
     struct trash_job *j = arg;
     const struct index_row *row;
 
-    copylock_release(&j->lock);
+    local_copies_unlock(&j->lock);
     j->first = j->end;
     if (j->first == j->choice.count) {
         job_done(j);
@@ -170,10 +170,10 @@ static void restore_next(void *arg)
         on_locked(j);
         return;
     }
-    copylock_await(
-        transfer_pool_locks(j->task.core), &j->lock,
+    local_copies_await_lock(
+        &j->task, &j->lock,
         (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
-        &j->task, on_locked);
+        on_locked);
 }
 
 static bool is_relative(const char *path)

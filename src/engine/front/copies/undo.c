@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
@@ -205,7 +204,7 @@ static void return_clear(void *task)
 {
     struct returning *r = task;
 
-    copylock_release(&r->lock);
+    local_copies_unlock(&r->lock);
     item_record_free(r->aside);
     item_record_free(r->back);
 }
@@ -260,7 +259,7 @@ static void list_again(struct returning *r)
     char *text = mem_printf(_("%s is back"), back->name), *both = NULL;
 
     r->back = NULL;
-    copylock_release(&r->lock); /* the opening may write at once */
+    local_copies_unlock(&r->lock); /* the opening may write at once */
     local_copies_add_restored(c, back, request);
     if (task_text(c, request) != NULL) {
         both = mem_printf("%s; %s", text, task_text(c, request));
@@ -286,8 +285,7 @@ static void return_done(void *task)
                                          COPYLOCK_FILES};
 
         target.scope |= r->aside->role == INDEX_MAIN ? COPYLOCK_MAIN : 0;
-        copylock_await(transfer_pool_locks(c), &r->lock, target, &r->task,
-                       submit_return);
+        local_copies_await_lock(&r->task, &r->lock, target, submit_return);
     }
 }
 
@@ -340,8 +338,8 @@ void undo_command(struct core *c, const struct command *command)
         return;
     }
     r->last.key = row->key; /* the user means that one, once it is done */
-    copylock_await(
-        transfer_pool_locks(c), &r->lock,
+    local_copies_await_lock(
+        &r->task, &r->lock,
         (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
-        &r->task, on_removed);
+        on_removed);
 }

@@ -19,6 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/lookup/inquiry.h"
@@ -247,7 +248,7 @@ static void on_worked(void *query)
     struct versionjob *j = &q->job;
 
     if (q->fetch != NULL && versionfetch_continue(q->fetch)) {
-        copylock_release(&j->lock);
+        local_copies_unlock(&j->lock);
         task_await(&j->task);
     } else if (j->has_vanished || (versionfetch_obstacles(q->fetch) == NULL &&
                                    versionrevert_go_back(j))) {
@@ -297,7 +298,7 @@ static int reserve_staging(struct versionjob *j)
                                            COPYLOCK_STAGING};
 
     xattr_tag_item(j->item.group, j->item.by, j->item.name, item);
-    if (copylock_try(transfer_pool_locks(j->task.core), &j->staging, target)) {
+    if (local_copies_try_lock(j->task.core, &j->staging, target)) {
         return 0;
     }
     return err_set(&j->err, P2P_EBUSY,

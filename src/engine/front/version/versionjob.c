@@ -13,6 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
@@ -66,8 +67,7 @@ void versionjob_lock(struct versionjob *j, task_fn *next)
 
     (void)find_place(j, copy);
     j->on_locked = next;
-    copylock_await(transfer_pool_locks(j->task.core), &j->lock, target,
-                   &j->task, on_locked);
+    local_copies_await_lock(&j->task, &j->lock, target, on_locked);
 }
 
 /* One that is only listed so far. */
@@ -230,8 +230,8 @@ void versionjob_close(struct versionjob *j)
     free(j->list.all);
     free(j->text);
     free(j->missing);
-    copylock_release(&j->staging);
-    copylock_release(&j->lock);
+    local_copies_unlock(&j->staging);
+    local_copies_unlock(&j->lock);
 }
 
 struct item_record *versionjob_make_record(const struct versionjob *j)

@@ -4,12 +4,12 @@
 #ifndef P2P_ENGINE_VERSIONJOB_PARTS_H
 #define P2P_ENGINE_VERSIONJOB_PARTS_H
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/rules/rules.h"
 #include "engine/local/update/revert.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/local_copies/copy_lock.h"
 #include "msgq/rows.h"
 #include "util/err.h"
 

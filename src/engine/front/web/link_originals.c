@@ -10,7 +10,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/webcover.h"
 #include "engine/front/web/weblinktypes.h"
@@ -24,6 +23,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "net/readable.h"
@@ -42,11 +42,11 @@ enum {
 
 /* The result of a check. */
 enum original_presence {
-    PRESENCE_UNKNOWN, /* the disk is missing, or a directory is unreadable */
-    PRESENCE_HERE,
-    PRESENCE_MISSING,
-    PRESENCE_MOVED,    /* `folder` is missing too */
-    PRESENCE_REPLACED, /* it was missing, and the path has other files */
+    ORIGINAL_UNKNOWN, /* the disk is missing, or a directory is unreadable */
+    ORIGINAL_HERE,
+    ORIGINAL_MISSING,
+    ORIGINAL_MOVED,    /* `folder` is missing too */
+    ORIGINAL_REPLACED, /* it was missing, and the path has other files */
 };
 
 /* What is stored about a missing original, in weblink.absent. */
@@ -282,11 +282,11 @@ static enum original_presence examine_path(const char *path, bool is_file)
     struct stat status;
 
     if (lstat(path, &status) == 0) {
-        return is_file && !S_ISREG(status.st_mode) ? PRESENCE_MISSING
-                                                   : PRESENCE_HERE;
+        return is_file && !S_ISREG(status.st_mode) ? ORIGINAL_MISSING
+                                                   : ORIGINAL_HERE;
     }
-    return errno == ENOENT || errno == ENOTDIR ? PRESENCE_MISSING
-                                               : PRESENCE_UNKNOWN;
+    return errno == ENOENT || errno == ENOTDIR ? ORIGINAL_MISSING
+                                               : ORIGINAL_UNKNOWN;
 }
 
 /* Without its record the item is being replaced, which causes another check. */
@@ -297,11 +297,11 @@ static enum original_presence examine_return(struct profiledb *db,
     bool is_back;
 
     if (item_load(db, o->row, &r, NULL) < 0) {
-        return PRESENCE_UNKNOWN;
+        return ORIGINAL_UNKNOWN;
     }
     is_back = renamed_item_is_back(r, &o->sample);
     item_record_free(r);
-    return is_back ? PRESENCE_HERE : PRESENCE_REPLACED;
+    return is_back ? ORIGINAL_HERE : ORIGINAL_REPLACED;
 }
 
 static void take_sample(struct profiledb *db, struct link_original *o)
@@ -320,24 +320,24 @@ static enum original_presence examine(struct profiledb *db,
     const enum original_presence presence =
         examine_path(o->path, o->is_single_file);
 
-    if (presence == PRESENCE_UNKNOWN ||
-        (presence == PRESENCE_HERE && !needs_same_files(o))) {
+    if (presence == ORIGINAL_UNKNOWN ||
+        (presence == ORIGINAL_HERE && !needs_same_files(o))) {
         return presence;
     }
     if (place_check_mounted(db, o->path, NULL) < 0) {
-        return PRESENCE_UNKNOWN;
+        return ORIGINAL_UNKNOWN;
     }
-    if (presence == PRESENCE_HERE) {
+    if (presence == ORIGINAL_HERE) {
         return examine_return(db, o);
     }
     if (!o->is_absent) {
         take_sample(db, o);
     }
     /* A served directory that has moved as a whole keeps its rows. */
-    if (o->has_row && examine_path(o->folder, false) == PRESENCE_MISSING) {
-        return PRESENCE_MOVED;
+    if (o->has_row && examine_path(o->folder, false) == ORIGINAL_MISSING) {
+        return ORIGINAL_MOVED;
     }
-    return PRESENCE_MISSING;
+    return ORIGINAL_MISSING;
 }
 
 static void run_check(void *arg)
@@ -350,7 +350,7 @@ static void run_check(void *arg)
     while (!disk_is_ending() &&
            (o = map_next(k->originals, &cursor, NULL, NULL)) != NULL) {
         o->presence = watch_parents(k, o->path, seen) ? examine(k->db, o)
-                                                      : PRESENCE_UNKNOWN;
+                                                      : ORIGINAL_UNKNOWN;
         o->checked_ms = clock_now_ms();
     }
     map_free(seen, NULL);
@@ -395,8 +395,7 @@ static void set_absent(struct core *c, struct link_original *o, bool is_absent)
 /* Whether p2ptui itself is changing the files, as in a revert. */
 static bool is_being_changed(struct core *c, const struct link_original *o)
 {
-    return copylocks_holder(transfer_pool_locks(c), o->row.copy,
-                            COPYLOCK_FILES) != NULL;
+    return local_copies_lock_holder(c, o->row.copy, COPYLOCK_FILES) != NULL;
 }
 
 /* Act on the result of a check. Returns the time at which the original must be
@@ -405,23 +404,23 @@ static int64_t apply_result(struct core *c, struct link_original *o)
 {
     const struct index_row *row = index_find(c->index, &o->row);
     const bool is_on_other_disk =
-        o->presence == PRESENCE_MISSING && row != NULL && row->is_unmounted;
+        o->presence == ORIGINAL_MISSING && row != NULL && row->is_unmounted;
 
-    switch (is_on_other_disk ? PRESENCE_UNKNOWN : o->presence) {
-    case PRESENCE_REPLACED:
+    switch (is_on_other_disk ? ORIGINAL_UNKNOWN : o->presence) {
+    case ORIGINAL_REPLACED:
         end_link(c, o);
         return INT64_MAX;
-    case PRESENCE_HERE:
+    case ORIGINAL_HERE:
         set_absent(c, o, false);
         o->is_recent = true;
         o->missing_since_ms = 0;
         return INT64_MAX;
-    case PRESENCE_UNKNOWN:
+    case ORIGINAL_UNKNOWN:
         set_absent(c, o, needs_same_files(o));
         o->missing_since_ms = 0;
         return INT64_MAX;
-    case PRESENCE_MISSING:
-    case PRESENCE_MOVED:
+    case ORIGINAL_MISSING:
+    case ORIGINAL_MOVED:
         break;
     }
     if (is_being_changed(c, o)) {
@@ -436,7 +435,7 @@ static int64_t apply_result(struct core *c, struct link_original *o)
         return o->missing_since_ms + MISSING_MS;
     }
     o->is_recent = false;
-    if (o->presence == PRESENCE_MISSING) {
+    if (o->presence == ORIGINAL_MISSING) {
         end_link(c, o);
     }
     return INT64_MAX;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* copyowner: records which command holds the lock on each copy's files
- * (core/state/copylock.h). The locks belong to the event loop; this table lets
+ * (copy_lock.h). The locks belong to the event loop; this table lets
  * a worker thread check that it may write. */
 #ifndef P2P_ENGINE_COPYOWNER_H
 #define P2P_ENGINE_COPYOWNER_H

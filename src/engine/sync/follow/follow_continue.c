@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
@@ -108,8 +107,8 @@ static void release_successor(struct handover *h)
 
 static void unlock(struct handover *h)
 {
-    copylock_release(&h->new_lock);
-    copylock_release(&h->old_lock);
+    local_copies_unlock(&h->new_lock);
+    local_copies_unlock(&h->old_lock);
 }
 
 static void on_converted(void *task)
@@ -196,8 +195,7 @@ static void lock_place(struct pending_follow *p, struct copylock *lock,
 
     memcpy(copy, p->handover->copy, INDEX_HASH);
     xattr_tag_item(l->group, l->by, l->name, copy);
-    copylock_await(transfer_pool_locks(p->task.core), lock, target, &p->task,
-                   next);
+    local_copies_await_lock(&p->task, lock, target, next);
 }
 
 static void lock_successor(void *task)

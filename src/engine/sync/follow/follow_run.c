@@ -210,9 +210,6 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                 !is_gone) {
                 r->terms.budget.used += row->chosen_size;
             }
-            if (i != NULL && follow_rule_is_once(r) && !is_gone) {
-                local_copies_note_selection(&i->request, row);
-            }
             follow_rule_touch(i);
         }
     }
@@ -233,7 +230,6 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
         }
         i = follow_rule_item(r, row->by, row->name, true);
         if (!is_removed) {
-            local_copies_note_selection(&i->request, row);
             follow_accepted_note_pause(r, row);
         }
         if (r->terms.keeps_deleted && !is_removed && !row->is_away &&

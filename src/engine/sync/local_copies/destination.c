@@ -9,6 +9,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/local_copies/item_queue.h"
 #include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -74,7 +75,7 @@ static void look_done(void *arg)
     t->is_looking = false;
     t->looked_ms = l->begun_ms;
     t->mount = l->mount;
-    timer_start(t->all->on_looked, 0);
+    item_queue_wake(t->all->items, NULL, ENDS_WITH_DESTINATION);
     look_free(l);
 }
 

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/group_parts.h"
@@ -18,6 +17,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/local_copies/destination.h"
+#include "engine/sync/local_copies/lock_table.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_path.h"
@@ -31,6 +31,7 @@
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/command.h"
 #include "msgq/rows.h"
@@ -180,6 +181,7 @@ static void describe_transfer(const struct open_request *o,
     copy->is_checking = transfer_state(t) == TRANSFER_CHECKING;
     copy->is_going = transfer_is_going(t);
     copy->is_forbidden = transfer_is_forbidden(t);
+    copy->is_rule_update = transfer_is_of_rule(t);
     copy->gives_way = transfer_choice_gives_way(t);
     copy->is_abandoned = o->options.is_interactive && copy->is_main &&
                          copy->is_incomplete && is_abandoned(o, t);
@@ -203,7 +205,7 @@ static void describe_attempt(const struct gathering *g,
                              struct copy_facts *copy)
 {
     const struct request_attempt *a = g->request->attempt;
-    const struct copylocks *locks = transfer_pool_locks(g->core);
+    const struct copylocks *locks = g->core->local_copies->locks;
 
     copy->was_forgotten = index_key_equal(&a->forgotten, &row->key);
     copy->cannot_open = has_failed_to_open(a, row);

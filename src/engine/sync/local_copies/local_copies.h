@@ -13,6 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/sync/local_copies/copy_lock.h"
 #include "engine/sync/local_copies/copy_request.h"
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_terms.h"
@@ -31,6 +32,7 @@ struct open_request;
 struct path_search;
 struct row_file;
 struct storage_stamp;
+struct transfer;
 
 /* Open it after the pool of transfers. Loading reads the stored copies and
  * requests, starts them, and opens the path monitor with `check_days`. Close it
@@ -168,11 +170,6 @@ bool local_copies_plan(struct rule_request *q,
 /* The rule does not know the item's version yet, and looks again soon. */
 void local_copies_postpone(struct rule_request *q);
 
-/* `row`, a copy of the item, has changed. Notes which files a command waits for
- * (transfer_promise.h). */
-void local_copies_note_selection(struct rule_request *q,
-                                 const struct index_row *row);
-
 /* A piece has arrived that it had long waited for. */
 void local_copies_note_progress(struct rule_request *q);
 
@@ -226,6 +223,52 @@ unsigned local_copies_clear_failed(struct core *c);
  * command for all downloads is applied to the pending main copies first. */
 bool local_copies_run_command(struct core *c, const struct command *command);
 
+/* ---- Exclusive writes (copy_lock.h) ------------------------------------- */
+
+/* Call `on_held` with the lock, in a later turn of the loop. The transfer has
+ * no job at that moment. A holder that needs such a moment again repeats the
+ * call, and keeps its place in the queue. */
+void local_copies_lock(struct core *c, struct copylock *l,
+                       struct copylock_target target,
+                       void (*on_held)(void *arg), void *arg);
+
+/* The same for a task, as the last call of its step. `next` runs with the lock.
+ * If the task is stopped while it waits, it ends at once. */
+void local_copies_await_lock(struct task *t, struct copylock *l,
+                             struct copylock_target target,
+                             void (*next)(void *task));
+
+/* Reserve temporary files. Returns false if somebody else has them. */
+bool local_copies_try_lock(struct core *c, struct copylock *l,
+                           struct copylock_target target);
+
+/* Take COPYLOCK_SHARING without waiting, or change its target. `target.scope`
+ * says who must wait: with COPYLOCK_FILES every writer at the same path,
+ * otherwise those that ask for one of its scopes: COPYLOCK_RECORD at the same
+ * path, or COPYLOCK_UPDATE of this copy. */
+void local_copies_lock_for_share(struct core *c, struct copylock *l,
+                                 struct copylock_target target);
+
+/* Unlock, or leave the queue. Does nothing if `l` is not held or requested. */
+void local_copies_unlock(struct copylock *l);
+
+/* The lock that is held on any part of `scope`, or NULL. */
+const struct copylock *local_copies_lock_holder(const struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                unsigned scope);
+
+/* Whether any part of `scope` is held, or asked for and not held up by a share.
+ */
+bool local_copies_is_lock_wanted(const struct core *c,
+                                 const uint8_t copy[INDEX_HASH],
+                                 unsigned scope);
+
+/* The lock of a command other than `request` that has the files at the place of
+ * `copy`, for whatever item; or NULL. `request` is told that it must wait. */
+const struct copylock *local_copies_find_writer(struct core *c,
+                                                const uint8_t copy[INDEX_HASH],
+                                                uint64_t request);
+
 /* ---- Copies ------------------------------------------------------------- */
 
 /* Record a share. Takes `r`; the other arguments are those of
@@ -258,6 +301,11 @@ void local_copies_demote(struct core *c, struct index_row *row);
  * no longer offered, and the user's own original may be forgotten. */
 void local_copies_retire(struct core *c, const uint8_t hash[32], const char *by,
                          bool is_replaced);
+
+/* The commands `pause` and `resume` for an open copy. They answer `request` (0:
+ * none) once that has taken effect. */
+void local_copies_pause_copy(struct transfer *t, uint64_t request);
+void local_copies_resume_copy(struct transfer *t, uint64_t request);
 
 /* Set whether the copy is a file of a served directory, and whether it runs. */
 void local_copies_set_served(struct index_row *row, bool is_served);

@@ -85,6 +85,7 @@ struct copy_facts {
     bool is_open, cannot_open, is_opening, is_being_created, is_checking;
     bool is_going;     /* it is being forgotten or removed */
     bool is_forbidden; /* it counts as missing for lack of permission */
+    bool is_rule_update;
     bool is_abandoned, gives_way; /* see transfer_choice.h */
 
     /* Its path. The rest is valid with `has_verdict`, for an open copy. */

@@ -11,7 +11,7 @@ static enum result_step judge_success(const struct result_facts *f)
     if (f->lacks_asked_files) {
         return f->may_repeat_only ? RESULT_PLAN_AGAIN : RESULT_FAIL;
     }
-    return f->has_joined_rule ? RESULT_PLAN_AGAIN : RESULT_ANSWER;
+    return f->was_obstructed ? RESULT_PLAN_AGAIN : RESULT_ANSWER;
 }
 
 enum result_step plan_result(const struct result_facts *f)

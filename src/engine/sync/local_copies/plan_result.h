@@ -21,8 +21,8 @@ struct result_facts {
     /* Another request has dropped files that this one asked for. */
     bool lacks_asked_files;
     bool may_repeat_only; /* its --only would select them again */
-    /* It waited for a rule's update, which restores no deleted files. */
-    bool has_joined_rule;
+    /* It only waited for the copy's download, which is not its own. */
+    bool was_obstructed;
 };
 
 enum result_step {

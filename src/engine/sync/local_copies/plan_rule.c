@@ -361,7 +361,7 @@ static bool reselects(struct rule_planning *p, enum obstacle verdict)
     if (verdict != OBSTACLE_NONE && verdict != OBSTACLE_DOWNLOAD) {
         return false;
     }
-    if (copy->is_promised &&
+    if (copy->is_awaited &&
         (verdict == OBSTACLE_NONE || copy->makes_progress)) {
         return await(p, OBSTACLE_IN_PROGRESS, ALARM_SOON);
     }

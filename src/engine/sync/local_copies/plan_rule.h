@@ -39,7 +39,7 @@ struct followed_copy {
     bool is_elsewhere; /* than the rule would put it */
     bool has_rival;    /* the newest version has a main copy at another path */
     bool is_lost;      /* it has vanished, and is to be downloaded again */
-    bool is_promised;  /* a command waits for its selected files */
+    bool is_awaited;   /* a command waits for its selected files */
     bool makes_progress; /* its download is running or queued */
     enum rule_flaw flaw;
 };

@@ -26,10 +26,10 @@ static bool take(struct planning *p, enum step_kind kind,
     return true;
 }
 
-static bool await(struct planning *p, enum step_event event,
+static bool await(struct planning *p, enum obstacle obstacle,
                   const struct copy_facts *copy)
 {
-    p->step.event = event;
+    p->step.obstacle = obstacle;
     return take(p, STEP_WAIT, copy);
 }
 
@@ -50,12 +50,12 @@ static bool opens(struct planning *p, const struct copy_facts *copy)
 static bool awaits_writers(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->is_going) {
-        return await(p, EVENT_COPY_GONE, copy);
+        return await(p, OBSTACLE_CLOSING, copy);
     }
     if (copy->is_original && !copy->has_waiting_writer) {
         return false;
     }
-    return copy->is_locked && await(p, EVENT_COPY_UNLOCKED, copy);
+    return copy->is_locked && await(p, OBSTACLE_LOCKED, copy);
 }
 
 /* A copy that is back after it was forgotten cannot be forgotten at all, unless
@@ -63,11 +63,11 @@ static bool awaits_writers(struct planning *p, const struct copy_facts *copy)
 static void forget(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->is_going) {
-        await(p, EVENT_COPY_GONE, copy);
+        await(p, OBSTACLE_CLOSING, copy);
     } else if (!copy->was_forgotten) {
         take(p, STEP_FORGET, copy);
     } else if (copy->is_being_created) {
-        await(p, EVENT_COPY_OPENED, copy);
+        await(p, OBSTACLE_OPENING, copy);
     } else {
         refuse(p, REFUSAL_NOT_FORGOTTEN, copy);
     }
@@ -133,7 +133,7 @@ static bool clears_path(struct planning *p)
         return false;
     }
     if (there->is_main && there->is_going) {
-        return await(p, EVENT_COPY_GONE, there);
+        return await(p, OBSTACLE_CLOSING, there);
     }
     if (there->is_main && target != TARGET_EXACT &&
         target != TARGET_EXACT_SECONDARY) {
@@ -221,11 +221,13 @@ static void join(struct planning *p, const struct copy_facts *copy)
 
     if (copy->is_original && copy->is_locked) {
         /* Joining would restore files that a running share removes. */
-        await(p, EVENT_COPY_UNLOCKED, copy);
+        await(p, OBSTACLE_LOCKED, copy);
     } else if (has_selection && copy->is_opening) {
         /* Opening would overwrite the selection in the record. */
-        await(p, EVENT_COPY_OPENED, copy);
+        await(p, OBSTACLE_OPENING, copy);
     } else {
+        p->step.obstacle =
+            copy->is_rule_update ? OBSTACLE_RULE_UPDATE : OBSTACLE_NONE;
         take(p, STEP_JOIN, copy);
     }
 }
@@ -337,11 +339,11 @@ static void copy_beside(struct planning *p, const struct copy_facts *copy,
     if (claim == ITEM_CLAIM_NONE && copy->is_incomplete &&
         plan_target_older(p->facts) != NULL) {
         /* The older copy at the destination is updated from it. */
-        await(p, EVENT_COPY_COMPLETE, copy);
+        await(p, OBSTACLE_OTHER_DOWNLOAD, copy);
     } else if ((copy->shares_disk || copy->is_original) && copy->is_checking) {
-        await(p, EVENT_COPY_CHECKED, copy); /* it may turn out to be changed */
+        await(p, OBSTACLE_CHECKING, copy); /* it may turn out to be changed */
     } else if (copy->is_being_created) {
-        await(p, EVENT_COPY_OPENED, copy); /* its creation may fail */
+        await(p, OBSTACLE_OPENING, copy); /* its creation may fail */
     } else if (demotes_older_download(p, copy)) {
         return;
     } else if (!p->request->traits->chooses_role) {
@@ -503,7 +505,7 @@ static bool overrides_download(struct planning *p)
         return true;
     }
     if (copy->is_opening) {
-        return await(p, EVENT_COPY_OPENED, copy);
+        return await(p, OBSTACLE_OPENING, copy);
     }
     if (!names_path || plan_target_is_at_destination(copy) ||
         p->progress->list_failed || !copy->is_abandoned) {

@@ -39,15 +39,6 @@ enum step_kind {
     STEP_KINDS
 };
 
-/* The event that ends a STEP_WAIT. Each concerns the step's copy. */
-enum step_event {
-    EVENT_COPY_OPENED,
-    EVENT_COPY_CHECKED,
-    EVENT_COPY_COMPLETE,
-    EVENT_COPY_GONE,
-    EVENT_COPY_UNLOCKED,
-};
-
 enum step_refusal {
     REFUSAL_NOT_LISTED, /* the file list's own error */
     REFUSAL_FORBIDDEN,
@@ -79,14 +70,15 @@ struct copy_step {
     const struct copy_facts *base, *source;
     bool checks_signer; /* of the update */
 
-    enum step_event event;             /* STEP_WAIT */
+    /* STEP_WAIT and STEP_DEFER have one. After a STEP_JOIN with one, the
+     * request is planned again once the copy is complete. */
+    enum obstacle obstacle;
     bool voids_verdict;                /* STEP_WAIT: the path may change */
     bool looks_inside;                 /* STEP_CHECK_PATH */
     enum step_inheritance inheritance; /* STEP_FORGET */
     bool replaces_selection; /* STEP_JOIN, STEP_DOWNLOAD: an abandoned one */
     bool is_main;            /* STEP_DOWNLOAD: the role at first */
     enum item_claim later_claim; /* STEP_DOWNLOAD: of a secondary copy */
-    enum obstacle obstacle;      /* STEP_DEFER */
     enum step_refusal refusal;   /* STEP_REFUSE */
 };
 

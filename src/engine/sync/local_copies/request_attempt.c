@@ -218,7 +218,8 @@ void request_attempt_begin(struct open_request *o)
 {
     request_queue_move(o, REQUESTS_STARTING);
     o->attempt = mem_calloc(1, sizeof *o->attempt);
-    o->attempt->owner = o;
+    o->attempt->owner = o->attempt->entry.request = o;
+    request_queue_enter_item(o);
     o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
                                                             : ITEM_CLAIM_VACANT;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
@@ -238,4 +239,5 @@ void request_attempt_await_next(struct open_request *o)
     request_queue_move(o, REQUESTS_HELD); /* that ends its attempt */
     request_attempt_begin(o);
     o->attempt->stage = ATTEMPT_AWAITING_NEXT;
+    item_queue_continue(&o->attempt->entry);
 }

@@ -15,10 +15,8 @@
 #include "engine/sync/local_copies/schedule.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/copy_describe.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_wait.h"
 #include "msgq/command.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -109,7 +107,7 @@ void local_copies_resume(struct core *c, struct index_row *row)
     if (row->pending != NULL) {
         resume_pending(request_queue_of(row), NULL);
     } else if (!row->is_away && transfer_of(c, row) != NULL) {
-        transfer_resume(row->transfer, 0);
+        local_copies_resume_copy(row->transfer, 0);
     }
 }
 
@@ -125,13 +123,7 @@ static void set_sequential(struct open_request *o,
 static void interrupt(struct open_request *o)
 {
     if (o->list == REQUESTS_RUNNING) {
-        const struct request_attempt *a = o->attempt;
-        const struct index_row *row = index_find(o->all->core->index, &a->row);
-
-        if (row != NULL && row->transfer != NULL &&
-            (a->is_new || a->has_resumed)) {
-            transfer_pause_at_cancel(row->transfer, o->request);
-        }
+        o->attempt->is_interrupted = true;
     } else if (!o->is_stored) {
         request_attempt_release(o, P2P_ECANCELED, _("canceled"));
         request_store_drop(o);

@@ -80,11 +80,23 @@ void request_queue_free_attempt(struct request_attempt *a)
     free(a);
 }
 
+void request_queue_enter_item(struct open_request *o)
+{
+    if (o->attempt != NULL) {
+        item_queue_enter(&o->all->items, &o->attempt->entry,
+                         listing_name_in(o->name));
+    }
+}
+
 static void end_attempt(struct open_request *o)
 {
-    if (o->attempt != NULL && o->attempt->is_busy) {
+    if (o->attempt == NULL) {
+        return;
+    }
+    item_queue_leave(&o->attempt->entry);
+    if (o->attempt->is_busy) {
         o->attempt->owner = NULL;
-    } else if (o->attempt != NULL) {
+    } else {
         request_queue_free_attempt(o->attempt);
     }
     o->attempt = NULL;
@@ -169,7 +181,7 @@ void request_queue_free(struct open_request *o)
     free(o->only);
     selection_clear(&o->filter);
     selection_clear(&o->inherited_filter);
-    selection_clear(&o->promise);
+    selection_clear(&o->goal);
     free(o->anew_directory);
     free(o->wait.detail);
     command_free(o->command);

@@ -10,6 +10,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/peers/policy/itemwindow.h"
+#include "engine/sync/local_copies/item_queue.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/path_check/path_query.h"
 #include "engine/sync/path_check/path_verdict.h"
@@ -66,6 +67,7 @@ enum attempt_stage {
 /* The state that a download has only while it is starting or running. */
 struct request_attempt {
     struct open_request *owner; /* NULL: abandoned; freed by the callback */
+    struct queue_entry entry;
     int64_t begun_ms;
     int64_t requested_ms; /* since when it waits for requested blocks, or 0 */
     enum attempt_stage stage;
@@ -83,11 +85,11 @@ struct request_attempt {
     bool asks_tracker;           /* that callback may wait for the tracker */
     bool is_listed;              /* `listing` is set */
     bool is_folder;              /* that is a folder's */
-    bool has_raw_target;  /* request_path_fix_target() awaits `queries` */
-    bool is_new;          /* the transfer was created for it */
-    bool has_resumed;     /* the copy that it joined was paused or complete */
-    bool is_update;       /* it updates an older version in place */
-    bool has_joined_rule; /* it joined a follow rule's update */
+    bool has_raw_target; /* request_path_fix_target() awaits `queries` */
+    bool is_new;         /* the transfer was created for it */
+    bool has_resumed;    /* the copy that it joined was paused or complete */
+    bool is_interrupted; /* local_copies_interrupt() */
+    bool is_update;      /* it updates an older version in place */
     /* The copy that it updates has dotfiles to which the user consented. */
     bool copy_has_consent;
     bool is_stalled;
@@ -123,7 +125,7 @@ struct open_request {
     struct file_selection *filter; /* changes to the copy's filter, or NULL */
     /* The filter of the copy that this download replaces; or NULL. */
     struct file_selection *inherited_filter;
-    struct file_selection *promise; /* see transfer_promise.h; or NULL */
+    struct file_selection *goal; /* see request_goal.h; or NULL */
     /* For a script's request without a destination, otherwise NULL: the
      * directory that the item goes to, instead of updating an older copy, if
      * its manifest names no base version. */
@@ -143,7 +145,6 @@ struct open_request {
     bool is_anew;      /* it goes to `anew_directory` */
     bool is_unlisted;  /* offered by members, not listed by a tracker */
     bool is_checked;   /* request_selection_warn() has run */
-    bool has_repeated; /* it has asked again for files of its promise */
     bool is_reordered; /* the user has set its position in the queue */
     bool is_stored; /* has a row; also in profile.db if its source is stored */
 };
@@ -167,12 +168,14 @@ struct local_copies {
     size_t stored;
     struct destinations targets;
     struct newer *newer;
-    struct active_copy *active; /* NULL until the requests are loaded */
-    struct map *authors;        /* `by` -> struct author_window */
+    struct item_queues items;
+    struct copylocks *locks;
+    struct map *authors; /* `by` -> struct author_window */
     struct map *stalled; /* `by` -> size_t, the number of stalled transfers */
     uint32_t first_rank, last_rank;
-    struct timer *soon, *tick, *retry;
-    struct request_tally { /* results that await their notice */
+    struct timer *soon, *tick, *retry; /* of schedule.c */
+    struct timer *turn;                /* of step_active.c */
+    struct request_tally {             /* results that await their notice */
         unsigned count;
         char *group, *name, *why; /* of the first result */
     } done, failed;
@@ -194,6 +197,9 @@ struct open_request *request_queue_add(struct local_copies *all,
 void request_queue_move(struct open_request *o, enum request_list list);
 /* Moves `o` to REQUESTS_SMALL or REQUESTS_LARGE, and clears its cause. */
 void request_queue_make_ready(struct open_request *o);
+
+/* Puts the attempt of `o`, if it has one, into the queue of its item. */
+void request_queue_enter_item(struct open_request *o);
 
 /* Returns the index row that stands for `o` until its transfer begins, or
  * NULL. */

@@ -253,6 +253,8 @@ static void await_successor(struct open_request *o)
         request_attempt_set_error(o, P2P_ENOENT,
                                   _("it was withdrawn from its group"));
         request_attempt_refuse(o);
+    } else {
+        o->attempt->entry.obstacle = OBSTACLE_NEXT_VERSION;
     }
 }
 
@@ -277,7 +279,7 @@ static void after_failure(struct open_request *o)
 
 void request_run_continue(struct open_request *o)
 {
-    if (o->attempt == NULL || o->attempt->is_busy) {
+    if (o->list != REQUESTS_STARTING || o->attempt->is_busy) {
         return;
     }
     switch (o->attempt->stage) {

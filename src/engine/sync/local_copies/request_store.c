@@ -384,6 +384,7 @@ void request_store_bind(struct open_request *o, const struct listing *l)
     mem_set_string(&o->name, l->name);
     o->size = l->size;
     o->serial = l->serial;
+    request_queue_enter_item(o);
     if (was_stored) {
         (void)request_store_keep(o, NULL);
     }

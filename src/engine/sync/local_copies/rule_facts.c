@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -15,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_rule.h"
+#include "engine/sync/local_copies/request_goal.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/local_copies/rule_request.h"
@@ -66,9 +66,9 @@ static bool is_used(const struct local_copies *all, const struct index_row *row)
         }
     }
     return transfer_is_going(row->transfer) ||
-           transfer_choice_is_promised(row->transfer) ||
-           copylocks_is_wanted(transfer_pool_locks(all->core), row->copy,
-                               COPYLOCK_RECORD | COPYLOCK_MAIN);
+           transfer_choice_is_awaited(row->transfer) ||
+           local_copies_is_lock_wanted(all->core, row->copy,
+                                       COPYLOCK_RECORD | COPYLOCK_MAIN);
 }
 
 static void find_job_copy(struct rule_pass *pass, struct rule_facts *f)
@@ -143,7 +143,7 @@ static void describe_row(const struct rule_pass *pass,
     copy->cannot_open = pass->cannot_open;
     copy->is_opening = t != NULL && transfer_is_opening(t);
     copy->is_going = transfer_is_going(t);
-    copy->is_promised = transfer_choice_is_promised(t);
+    copy->is_awaited = transfer_choice_is_awaited(t);
     copy->is_elsewhere =
         local_copies_lies_elsewhere(row, pass->request->terms->directory);
 }
@@ -368,7 +368,7 @@ static void describe_request(const struct rule_pass *pass, struct rule_facts *f)
     f->needs_selection = q->needs_selection && !f->traits->widens_selection;
     f->was_behind = pass->inputs->was_behind;
     f->copy.makes_progress =
-        (f->is_retry_due || f->copy.is_promised) && local_copies_is_moving(q);
+        (f->is_retry_due || f->copy.is_awaited) && local_copies_is_moving(q);
 }
 
 void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out)
@@ -391,9 +391,8 @@ void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out)
         describe_row(pass, &out->copy);
         inspect(pass, out);
     }
-    if (pass->copy != NULL && out->traits->widens_selection &&
-        q->promise == NULL) {
-        local_copies_note_selection(q, pass->copy);
+    if (pass->copy != NULL) {
+        request_goal_note_for_rule(q, pass->copy);
     }
     if (out->copy.is_newest) {
         describe_selection(pass, out);

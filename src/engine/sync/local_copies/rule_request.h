@@ -77,11 +77,11 @@ struct rule_request {
     bool needs_selection; /* the copy lacks the rule's new selection */
     bool may_adopt;       /* it was listed when --adopt was given */
 
-    struct open_request *download;  /* or NULL */
-    uint64_t cost;                  /* bytes counted against --max */
-    bool is_secondary;              /* its download is for a secondary copy */
-    bool was_widened;               /* it has added to the copy's selection */
-    struct file_selection *promise; /* see transfer_promise.h; or NULL */
+    struct open_request *download; /* or NULL */
+    uint64_t cost;                 /* bytes counted against --max */
+    bool is_secondary;             /* its download is for a secondary copy */
+    bool was_widened;              /* it has added to the copy's selection */
+    struct file_selection *goal;   /* see request_goal.h; or NULL */
     struct request_retry retry;
     struct request_move move;
     struct request_refill refill;

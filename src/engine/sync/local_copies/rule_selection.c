@@ -26,12 +26,12 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_rule.h"
+#include "engine/sync/local_copies/request_goal.h"
 #include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_target.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -307,13 +307,12 @@ static uint32_t count_unselected(const struct rule_terms *terms,
                                  const struct transfer *t, const char *only)
 {
     struct file_selection *typed = NULL;
-    struct bitfield *files;
+    struct file_selection *own = transfer_choice_filter(t);
     uint32_t count;
 
     selection_add(&typed, SELECT_ONLY, only);
-    files = transfer_promise_unselected(t, terms->words, typed);
-    count = bitfield_count(files);
-    bitfield_free(files);
+    count = request_goal_count_missing(t, terms->words, typed, own);
+    selection_clear(&own);
     selection_clear(&typed);
     return count;
 }
@@ -335,32 +334,6 @@ static bool drops_lost_words(const struct rule_terms *terms,
     return drops;
 }
 
-/* The last change may have been the item's own, which added files. So a promise
- * that still holds gives way to the present selection. */
-void local_copies_note_selection(struct rule_request *q,
-                                 const struct index_row *row)
-{
-    const struct transfer *t = row->transfer;
-    char *broken;
-
-    /* An earlier command may already be changing an older version's words. */
-    if (memcmp(row->hash, q->hash, INDEX_HASH) != 0) {
-        return;
-    }
-    /* A copy that is being opened does not know its words yet. */
-    if (!row->is_directory || t == NULL || transfer_is_opening(t) ||
-        (q->terms->traits->stays_in_directory &&
-         !rule_target_is_in_directory(q->terms, row))) {
-        return;
-    }
-    broken = transfer_promise_error(t, q->promise, q->terms->words);
-    if (broken == NULL) {
-        selection_clear(&q->promise);
-        transfer_promise_note(&q->promise, t);
-    }
-    free(broken);
-}
-
 struct selection_facts rule_selection_compare(const struct rule_request *q,
                                               const struct index_row *copy)
 {
@@ -372,7 +345,7 @@ struct selection_facts rule_selection_compare(const struct rule_request *q,
     if (count_unselected(terms, t, NULL) == 0 && !drops_lost_words(terms, t)) {
         return (struct selection_facts){0};
     }
-    broken = transfer_promise_error(t, q->promise, terms->words);
+    broken = request_goal_error(t, q->goal, terms->words);
     facts.may_widen = !q->was_widened && local_copies_may_widen(terms, copy);
     facts.was_narrowed = broken != NULL;
     facts.lacks_typed_files = terms->asks_for_files &&

@@ -377,23 +377,6 @@ static void fill_large(struct local_copies *all, size_t active, size_t size)
     }
 }
 
-/* A step may free any download, so the list is rotated instead of iterated. */
-static void reconcile_starting(struct local_copies *all)
-{
-    struct request_queue *list = &all->lists[REQUESTS_STARTING];
-    struct open_request *o;
-    size_t left = 0;
-
-    TAILQ_FOREACH(o, list, link)
-    {
-        left++;
-    }
-    for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
-        request_queue_move(o, REQUESTS_STARTING);
-        request_run_continue(o);
-    }
-}
-
 static bool has_any(const struct local_copies *all, enum request_list list)
 {
     return !TAILQ_EMPTY(&all->lists[list]);
@@ -425,7 +408,6 @@ void schedule_on_soon(void *copies)
     fill_large(all, active[REQUESTS_LARGE],
                at_once > 0 ? at_once + SCHEDULE_WINDOW_LARGE
                            : SCHEDULE_WINDOW_SMALL);
-    reconcile_starting(all);
     inquiry_flush(all->core);
     start_timers(all, active[REQUESTS_SMALL] + active[REQUESTS_LARGE]);
 }
@@ -520,6 +502,7 @@ void schedule_on_tick(void *copies)
     int64_t now = loop_now_ms(all->core->loop);
     size_t active[REQUEST_WINDOWS];
 
+    item_queue_wake(&all->items, NULL, ENDS_WITH_TICK);
     look_at_running(all, now);
     while (keep_slow(all, now)) {
     }

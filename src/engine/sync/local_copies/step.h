@@ -24,6 +24,11 @@ enum step_end {
 
 typedef enum step_end step_fn(const struct running_step *s);
 
+/* These end a step. The request is planned again when `obstacle` has ended, or
+ * in a later turn of the event loop. */
+enum step_end step_wait_for(struct open_request *o, enum obstacle obstacle);
+enum step_end step_yield(struct open_request *o);
+
 /* step_learn.c */
 step_fn step_learn_wait, step_learn_open, step_learn_queries, step_learn_path,
     step_learn_path_again, step_learn_destination, step_learn_lineage,

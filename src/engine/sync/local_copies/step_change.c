@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/indexrow.h"
@@ -18,10 +17,12 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/local_copies/hidden_consent.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/lock_table.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/plan_target.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_goal.h"
 #include "engine/sync/local_copies/request_path.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_selection.h"
@@ -34,11 +35,9 @@
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/event.h"
-#include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -54,8 +53,7 @@ enum step_end step_change_give_way(const struct running_step *s)
 enum step_end step_change_demote(const struct running_step *s)
 {
     local_copies_demote(s->request->all->core, s->row);
-    timer_start(s->request->all->soon, 0);
-    return STEP_RETURNED;
+    return step_yield(s->request);
 }
 
 static void inherit_selection(const struct running_step *s)
@@ -92,8 +90,7 @@ enum step_end step_change_forget(const struct running_step *s)
     a->has_forgotten_main |= copy->is_main;
     a->look = (struct path_finding){0};
     local_copies_forget(o->all->core, s->row, 0);
-    timer_start(o->all->soon, 0);
-    return STEP_RETURNED;
+    return step_yield(o);
 }
 
 /* Narrows the selection of an abandoned download to its finished files and
@@ -117,8 +114,7 @@ static void replace_selection(const struct running_step *s,
 
 static struct transfer_ask ask_of(struct open_request *o)
 {
-    return (struct transfer_ask){
-        .on_end = step_result_take, .owner = o, .only = o->only};
+    return (struct transfer_ask){.on_end = step_result_take, .owner = o};
 }
 
 /* ---- Joining a copy ----------------------------------------------------- */
@@ -182,21 +178,6 @@ static bool choose_at(const struct running_step *s, struct transfer_ask *ask)
     return true;
 }
 
-/* The selection of `row` may be about to change. Each command that waits for
- * that copy notes what it has been promised. */
-static void note_promises(const struct local_copies *all,
-                          const struct index_row *row)
-{
-    struct open_request *o;
-
-    TAILQ_FOREACH(o, &all->lists[REQUESTS_RUNNING], link)
-    {
-        if (o->request != 0 && index_key_equal(&o->attempt->row, &row->key)) {
-            transfer_promise_note(&o->promise, row->transfer);
-        }
-    }
-}
-
 /* If the copy's transfer is an update and there is no --only, its selection
  * stays as it is. */
 enum step_end step_change_join(const struct running_step *s)
@@ -212,7 +193,7 @@ enum step_end step_change_join(const struct running_step *s)
         return STEP_RETURNED;
     }
     if (ask.filter_changes != NULL) {
-        note_promises(o->all, row);
+        request_goal_note_others(o, row);
     }
     if (o->options.is_sequential) {
         transfer_choice_in_order(t, 0);
@@ -223,7 +204,7 @@ enum step_end step_change_join(const struct running_step *s)
     request_attempt_hand_over(o);
     a->row = row->key;
     a->has_resumed = row->is_paused || row->state == INDEX_COMPLETE;
-    a->has_joined_rule = transfer_is_of_rule(t);
+    a->entry.obstacle = s->plan->obstacle;
     transfer_wait_for(t, &ask, o->request);
     selection_clear(&ask.filter_changes);
     bitfield_free(ask.files);
@@ -286,8 +267,7 @@ static bool is_path_locked(const struct running_step *s)
         scope |= COPYLOCK_MAIN;
     }
     indexrow_copy_key(&row, row.copy);
-    return !copylocks_may_write(transfer_pool_locks(o->all->core), row.copy,
-                                scope, o->request);
+    return !copylocks_may_write(o->all->locks, row.copy, scope, o->request);
 }
 
 static enum item_entry choose_entry(const struct running_step *s)
@@ -345,7 +325,7 @@ enum step_end step_change_download(const struct running_step *s)
         mem_set_string(&a->file_name, s->base->file_name);
     }
     if (is_path_locked(s)) {
-        return STEP_RETURNED;
+        return step_wait_for(o, OBSTACLE_LOCKED);
     }
     if (!request_selection_check(o, a->manifest)) {
         request_attempt_refuse(o);
@@ -356,7 +336,7 @@ enum step_end step_change_download(const struct running_step *s)
     }
     if (s->base != NULL && !transfer_update_prepare(s->base->transfer)) {
         a->look = (struct path_finding){0}; /* the next try checks the path */
-        return STEP_RETURNED;
+        return step_wait_for(o, OBSTACLE_CLOSING);
     }
     r = make_record(s);
     if (s->base == NULL) {

@@ -2,13 +2,13 @@
 /* The steps that bring facts, or wait for them. They change no copy. */
 #include "config.h"
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/group_parts.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/local_copies/destination.h"
 #include "engine/sync/local_copies/item_facts.h"
+#include "engine/sync/local_copies/lock_table.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_step.h"
 #include "engine/sync/local_copies/request_attempt.h"
@@ -22,19 +22,30 @@
 #include "net/loop.h"
 #include "wire/manifest.h"
 
+enum step_end step_wait_for(struct open_request *o, enum obstacle obstacle)
+{
+    o->attempt->entry.obstacle = obstacle;
+    return STEP_RETURNED;
+}
+
+enum step_end step_yield(struct open_request *o)
+{
+    item_queue_continue(&o->attempt->entry);
+    return STEP_RETURNED;
+}
+
 enum step_end step_learn_wait(const struct running_step *s)
 {
     struct open_request *o = s->request;
 
-    if (s->plan->event == EVENT_COPY_UNLOCKED) { /* this tells the command */
-        (void)copylocks_may_write(transfer_pool_locks(o->all->core),
-                                  s->row->copy,
+    if (s->plan->obstacle == OBSTACLE_LOCKED) { /* this tells the command */
+        (void)copylocks_may_write(o->all->locks, s->row->copy,
                                   COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
     }
     if (s->plan->voids_verdict) {
         o->attempt->look = (struct path_finding){0};
     }
-    return STEP_RETURNED;
+    return step_wait_for(o, s->plan->obstacle);
 }
 
 enum step_end step_learn_open(const struct running_step *s)
@@ -42,11 +53,11 @@ enum step_end step_learn_open(const struct running_step *s)
     struct core *c = s->request->all->core;
 
     if (transfer_must_wait(c, s->row)) {
-        return STEP_RETURNED;
+        return step_wait_for(s->request, OBSTACLE_OPENING);
     }
     if (transfer_of(c, s->row) == NULL &&
         !request_queue_note_unreadable(s->request, &s->plan->copy->key)) {
-        return STEP_RETURNED;
+        return step_wait_for(s->request, OBSTACLE_IN_PROGRESS);
     }
     return STEP_DONE;
 }
@@ -105,15 +116,14 @@ enum step_end step_learn_path_again(const struct running_step *s)
 
     o->attempt->absences++;
     o->attempt->look = (struct path_finding){0};
-    timer_start(o->all->soon, 0);
-    return STEP_RETURNED;
+    return step_yield(o);
 }
 
 enum step_end step_learn_destination(const struct running_step *s)
 {
     (void)destination_is_fresh(s->request->destination,
                                item_facts_checked_since_ms(s->request));
-    return STEP_RETURNED;
+    return step_wait_for(s->request, OBSTACLE_UNCHECKED_DESTINATION);
 }
 
 static void on_group(void *attempt, int code, const char *text, struct group *g)
@@ -153,7 +163,7 @@ enum step_end step_learn_manifest(const struct running_step *s)
 
     if (s->row != NULL) {
         if (transfer_must_wait(c, s->row)) {
-            return STEP_RETURNED;
+            return step_wait_for(o, OBSTACLE_OPENING);
         }
         a->manifest = transfer_read_manifest(c, s->row);
     }

@@ -69,6 +69,9 @@ static enum step_end take_step(struct open_request *o,
 
     log_trace("decide", "request for %s: %s", o->name,
               plan_step_name(plan->kind));
+    if (s.row != NULL) { /* a typed name may be spelled differently */
+        item_queue_enter(&o->all->items, &a->entry, s.row->name);
+    }
     keep_open(o, plan->meant != NULL ? plan->meant : plan->copy);
     a->claim = plan->claim;
     if (plan->meant != NULL && o->options.keep != KEEP_UNSET) {
@@ -88,6 +91,7 @@ void step_loop_run(struct open_request *o, const struct group *ready)
     enum step_end result = STEP_DONE;
 
     o->attempt->on_answer = step_loop_run;
+    o->attempt->entry.obstacle = OBSTACLE_NONE;
     o->attempt->turn = (struct request_turn){.group = ready};
     for (int n = 0; n < STEPS_MAX && result == STEP_DONE; n++) {
         struct item_facts facts;
@@ -99,5 +103,8 @@ void step_loop_run(struct open_request *o, const struct group *ready)
         plan = plan_step(&facts);
         result = take_step(o, &plan);
         item_facts_close(&facts);
+    }
+    if (result == STEP_DONE) {
+        (void)step_wait_for(o, OBSTACLE_IN_PROGRESS);
     }
 }

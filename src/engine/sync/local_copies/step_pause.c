@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* step_pause: starts and stops a copy of a served directory, whether or not it
- * has a transfer. */
 #include "config.h"
 
+#include "engine/sync/local_copies/step_pause.h"
+
 #include "engine/core/state/core.h"
-#include "engine/local/index/indexrow.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
 #include "msgq/rows.h"
 
 void local_copies_set_served(struct index_row *row, bool is_served)
@@ -30,4 +34,60 @@ void local_copies_set_running(struct core *c, struct index_row *row,
         transfer_resume(t, 0);
     }
     transfer_pool_set_running(c, row, is_running);
+}
+
+/* The main copy holds the paused state of the whole item. So it can be paused
+ * even while it is unavailable, if a secondary copy is being offered. */
+void local_copies_pause_copy(struct transfer *t, uint64_t request)
+{
+    struct core *c = transfer_core(t);
+    struct index_row *row = index_find(c->index, &transfer_row(t)->key);
+
+    if (!transfer_is_lost(t) || transfer_is_going(t) ||
+        transfer_row_backup(c, row) == NULL) {
+        transfer_pause(t, request);
+        return;
+    }
+    row->is_retired = false;
+    row->is_paused = true;
+    (void)item_save_wish(profile_db(c->profile), row);
+    index_changed(c->index, row);
+    transfer_reply_row(t, request);
+}
+
+void local_copies_resume_copy(struct transfer *t, uint64_t request)
+{
+    transfer_resume(t, request);
+}
+
+void step_pause_unawaited(struct core *c, const struct index_row *row)
+{
+    if (!c->is_stopping && transfer_is_unawaited(row->transfer)) {
+        transfer_set_running(row->transfer, false);
+    }
+}
+
+void step_pause_resume_for_repair(struct core *c, struct index_row *row)
+{
+    (void)c;
+    transfer_set_running(row->transfer, true);
+}
+
+/* A complete secondary copy runs, since the main one holds the pause. Downloads
+ * of the same version that were on standby can now copy from `row`. */
+void step_pause_note_completed(struct core *c, struct index_row *row)
+{
+    struct index_row *other = NULL;
+
+    if (row->role == INDEX_FURTHER) {
+        row->is_paused = false;
+    }
+    while ((other = index_with_hash(c->index, row->hash, other)) != NULL) {
+        struct transfer *t = other->transfer;
+
+        if (t != NULL && other != row && other->is_standby &&
+            !transfer_was_complete(t) && !transfer_is_going(t)) {
+            transfer_reopen(t);
+        }
+    }
 }

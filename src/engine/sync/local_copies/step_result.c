@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "engine/core/diary/updatenews.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
@@ -14,15 +13,20 @@
 #include "engine/local/selection/selection_internal.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/peers/policy/itemwindow.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_result.h"
 #include "engine/sync/local_copies/request_attempt.h"
+#include "engine/sync/local_copies/request_goal.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/step_kept.h"
+#include "engine/sync/local_copies/step_pause.h"
 #include "engine/sync/local_copies/step_role.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/err.h"
@@ -60,8 +64,8 @@ static void return_role(const struct open_request *o,
     const bool claims = !o->attempt->is_new && row->role == INDEX_FURTHER &&
                         o->attempt->claim == ITEM_CLAIM_ALWAYS;
 
-    if (claims && copylocks_holder(transfer_pool_locks(c), row->copy,
-                                   COPYLOCK_MAIN) == NULL) {
+    if (claims &&
+        local_copies_lock_holder(c, row->copy, COPYLOCK_MAIN) == NULL) {
         step_role_assign(
             c, (struct role_change){row->name, index_find(c->index, &row->key),
                                     true, 0});
@@ -110,9 +114,28 @@ static char *find_dropped(const struct open_request *o,
     char *why;
 
     selection_add(&only, SELECT_ONLY, o->only);
-    why = transfer_promise_error(row->transfer, o->promise, only);
+    why = request_goal_error(row->transfer, o->goal, only);
     selection_clear(&only);
     return why;
+}
+
+/* Whether the request's --only would select those files again. */
+static bool may_repeat_only(const struct open_request *o,
+                            const struct index_row *row)
+{
+    const struct transfer *t = row->transfer;
+    struct file_selection *only = NULL, *next;
+    uint32_t missing;
+
+    if (o->only == NULL) {
+        return false;
+    }
+    selection_add(&only, SELECT_ONLY, o->only);
+    next = request_selection_filter(o, transfer_manifest(t), row);
+    missing = request_goal_count_missing(t, o->goal, only, next);
+    selection_clear(&next);
+    selection_clear(&only);
+    return missing == 0;
 }
 
 /* Takes the request, and its command, back from the transfer. */
@@ -120,6 +143,7 @@ static void take_back(struct open_request *o)
 {
     request_attempt_own(o);
     request_queue_move(o, REQUESTS_STARTING);
+    item_queue_continue(&o->attempt->entry);
 }
 
 static void plan_again(struct open_request *o)
@@ -129,13 +153,39 @@ static void plan_again(struct open_request *o)
     take_back(o);
 }
 
-static void end(struct open_request *o, int code)
+/* A secondary copy gets the main copy's kept files before the reply. */
+static void end_backup(struct open_request *o, const struct index_row *row)
 {
+    struct core *c = o->all->core;
+    const uint64_t request = o->request;
+    char *only = mem_strdup(o->only);
+
+    request_store_drop(o);
+    step_kept_answer(c, row, only,
+                     transfer_download_reply(row->transfer, request));
+    free(only);
+}
+
+/* Returns whether it has taken the command back from the transfer. */
+static bool end(struct open_request *o, const struct index_row *row, int code)
+{
+    struct core *c = o->all->core;
+    const struct request_attempt *a = o->attempt;
+    const bool pauses = a->is_interrupted && (a->is_new || a->has_resumed);
+
+    if (o->request != 0 && code == 0 && row->role == INDEX_FURTHER) {
+        end_backup(o, row);
+        return true;
+    }
     if (o->request == 0 && code == 0) {
         grow_window(o);
         request_queue_tally(o, 0, NULL);
     }
     request_store_drop(o);
+    if (pauses) {
+        step_pause_unawaited(c, row);
+    }
+    return false;
 }
 
 static bool take_step(struct open_request *o, const struct index_row *row,
@@ -147,23 +197,23 @@ static bool take_step(struct open_request *o, const struct index_row *row,
         .has_command = o->request != 0,
         .takes_next_version = request_attempt_takes_next(o),
         .lacks_asked_files = dropped != NULL,
-        .may_repeat_only = o->only != NULL && !o->has_repeated,
-        .has_joined_rule = o->attempt->has_joined_rule});
+        .may_repeat_only = dropped != NULL && may_repeat_only(o, row),
+        .was_obstructed = o->attempt->entry.obstacle != OBSTACLE_NONE});
+    bool takes_command = true;
 
     if (code == 0 && dropped == NULL) {
         finish_copy(o, row);
     }
     switch (step) {
     case RESULT_ANSWER:
-        end(o, code);
+        takes_command = end(o, row, code);
         break;
     case RESULT_AWAIT_SUCCESSOR:
         /* A rule may give the next version another selection. */
-        transfer_promise_note(&o->promise, row->transfer);
+        request_goal_note(&o->goal, row->transfer);
         request_attempt_await_next(o);
         break;
     case RESULT_PLAN_AGAIN:
-        o->has_repeated |= dropped != NULL;
         plan_again(o);
         break;
     case RESULT_FAIL:
@@ -173,7 +223,7 @@ static bool take_step(struct open_request *o, const struct index_row *row,
         break;
     }
     free(dropped);
-    return step != RESULT_ANSWER;
+    return takes_command;
 }
 
 bool step_result_take(void *owner, const struct index_row *row, int code,

@@ -36,7 +36,7 @@ void local_copies_demote(struct core *c, struct index_row *row)
     item_base_note_demotion(profile_db(c->profile), row->copy);
     index_set_role(c->index, row, INDEX_FURTHER);
     if (row->transfer != NULL) {
-        transfer_secondary_begin(row->transfer, is_paused);
+        transfer_set_running(row->transfer, !is_paused);
     } else {
         transfer_pool_set_running(c, row, !is_paused);
     }

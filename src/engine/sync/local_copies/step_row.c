@@ -3,13 +3,14 @@
 
 #include "engine/sync/local_copies/step_row.h"
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/sync/local_copies/lock_table.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "util/err.h"
@@ -35,7 +36,7 @@ void step_row_set_key(struct core *c, struct index_row *row,
 void step_row_remove(struct core *c, struct index_row *row)
 {
     index_remove(c->index, row);
-    copylocks_wake(transfer_pool_locks(c));
+    copylocks_wake(c->local_copies->locks);
 }
 
 void step_row_forget_idle(struct core *c, struct index_row *row)

@@ -15,6 +15,7 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_rule.h"
+#include "engine/sync/local_copies/request_goal.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/rule_facts.h"
 #include "engine/sync/local_copies/rule_request.h"
@@ -31,7 +32,6 @@
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
@@ -66,7 +66,7 @@ void local_copies_close_request(struct rule_request *q)
     local_copies_clean(q);
     map_remove_text(q->terms->requests, key);
     free(key);
-    selection_clear(&q->promise);
+    selection_clear(&q->goal);
     free(q->why);
     free(q->move.directory);
     free(q->move.name);
@@ -128,7 +128,7 @@ void local_copies_refill(struct rule_request *q, struct index_row *row)
     } else {
         q->refill.count++;
         q->refill.was_main |= row->role == INDEX_MAIN;
-        selection_clear(&q->promise);
+        selection_clear(&q->goal);
     }
     if (!q->terms->traits->is_standing && row->role == INDEX_MAIN) {
         /* A stored rule must not take the gap for a new item of its own. */
@@ -165,8 +165,7 @@ static char *describe_flaw(const struct rule_pass *pass, enum rule_flaw flaw)
             _("all files of %s/%s were deleted; 'get' restores them"),
             copy->directory, copy->file_name);
     case FLAW_NARROWED:
-        return transfer_promise_error(copy->transfer, q->promise,
-                                      q->terms->words);
+        return request_goal_error(copy->transfer, q->goal, q->terms->words);
     case FLAW_LEAVES_OUT:
         return rule_selection_describe_lack(q, copy);
     case FLAW_UNSIGNED:

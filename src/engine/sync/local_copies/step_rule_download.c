@@ -22,7 +22,6 @@
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/copy_describe.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/rows.h"
@@ -254,7 +253,7 @@ int64_t local_copies_resume_failed(struct rule_request *q)
             : INT64_MAX;
     if (is_due && transfer_of(c, row) != NULL) {
         retry->failures++;
-        transfer_resume(row->transfer, 0);
+        local_copies_resume_copy(row->transfer, 0);
         return now_ms;
     }
     return retry->resume_ms;

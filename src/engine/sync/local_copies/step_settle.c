@@ -17,7 +17,6 @@
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "net/loop.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -30,8 +29,9 @@ enum step_end step_settle_version(const struct running_step *s)
 
     if (!s->plan->copy->has_wanted_version || !a->is_listed) {
         if (!transfer_row_listing(o->all->core, row, &a->listing)) {
-            return request_queue_note_unreadable(o, &row->key) ? STEP_DONE
-                                                               : STEP_RETURNED;
+            return request_queue_note_unreadable(o, &row->key)
+                       ? STEP_DONE
+                       : step_wait_for(o, OBSTACLE_IN_PROGRESS);
         }
         (void)snprintf(a->publisher, sizeof a->publisher, "%s", row->publisher);
         mem_set_string(&o->group, row->group);
@@ -86,6 +86,5 @@ enum step_end step_settle_name(const struct running_step *s)
     struct open_request *o = s->request;
 
     mem_set_string(&o->file_name, o->attempt->file_name);
-    timer_start(o->all->soon, 0);
-    return STEP_RETURNED;
+    return step_yield(o);
 }

@@ -12,7 +12,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/xattr_tag.h"
@@ -97,8 +96,8 @@ static int check_move(struct core *c, const struct index_row *row,
     if (s->lacking_kept != NULL) {
         return refuse_kept(c, row, s, e);
     }
-    if (copylocks_is_wanted(transfer_pool_locks(c), row->copy,
-                            COPYLOCK_FILES | COPYLOCK_RECORD | COPYLOCK_MAIN)) {
+    if (local_copies_is_lock_wanted(
+            c, row->copy, COPYLOCK_FILES | COPYLOCK_RECORD | COPYLOCK_MAIN)) {
         return err_set(e, P2P_EBUSY,
                        _("another command is changing %s/%s; try again later"),
                        row->directory, row->file_name);

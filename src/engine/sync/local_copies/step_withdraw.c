@@ -61,7 +61,7 @@ void local_copies_retire(struct core *c, const uint8_t hash[32], const char *by,
 
     while ((row = index_with_hash(c->index, hash, row)) != NULL) {
         if (row->role == INDEX_FURTHER) {
-            index_changed(c->index, row); /* active_copy.c chooses again */
+            index_changed(c->index, row); /* step_active.c chooses again */
         }
     }
     row = index_get(c->index, hash);
@@ -85,6 +85,12 @@ void local_copies_retire(struct core *c, const uint8_t hash[32], const char *by,
     } else {
         transfer_update_retire(c, row, is_replaced);
     }
+}
+
+void step_withdraw_halt(struct core *c, struct index_row *row)
+{
+    (void)c;
+    transfer_update_halt(row->transfer);
 }
 
 /* Another member offers the new version `f` directly. Ends the older versions,

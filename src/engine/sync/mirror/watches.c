@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "engine/core/diary/updatenews.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
@@ -525,8 +524,8 @@ static void on_timer(void *arg)
         }
         end(w);
     } else if (row != NULL &&
-               copylocks_is_wanted(transfer_pool_locks(w->core), row->copy,
-                                   COPYLOCK_FILES | COPYLOCK_STAGING)) {
+               local_copies_is_lock_wanted(w->core, row->copy,
+                                           COPYLOCK_FILES | COPYLOCK_STAGING)) {
         timer_start(w->timer, SHARE_QUIET_MS);
     } else {
         publish(w, row);

@@ -55,6 +55,17 @@ enum obstacle {
     OBSTACLE_FAILED,
     OBSTACLE_STATE, /* any other state that came with a message */
 
+    /* Of a request between two of its steps. These end by themselves. */
+    OBSTACLE_OPENING,
+    OBSTACLE_CHECKING,
+    OBSTACLE_CLOSING, /* a copy is being stopped, forgotten or removed */
+    OBSTACLE_LOCKED,  /* by a share, or by a command that changes its files */
+    OBSTACLE_OTHER_DOWNLOAD, /* of the same version, which it builds on */
+    OBSTACLE_RULE_UPDATE,    /* which restores no deleted files */
+    OBSTACLE_UNCHECKED_DESTINATION,
+    OBSTACLE_NEXT_VERSION, /* its own was replaced, and the next is not listed
+                            */
+
     /* Of an item that a rule follows. */
     OBSTACLE_IN_PROGRESS, /* only time */
     OBSTACLE_DOWNLOAD,    /* whatever its download or its check waits for */
@@ -95,6 +106,15 @@ enum obstacle_trait {
     OBSTACLE_IS_TEMPORARY = 1 << 7,
 };
 
+/* The events after which a waiting request is planned again. */
+enum obstacle_end {
+    ENDS_WITH_COPY = 1 << 0, /* a change of one of the item's copies */
+    ENDS_WITH_LISTING = 1 << 1,
+    ENDS_WITH_UNLOCK = 1 << 2,
+    ENDS_WITH_DESTINATION = 1 << 3, /* the result of its check */
+    ENDS_WITH_TICK = 1 << 4,
+};
+
 /* How `status` reports a copy that no rule looks after. */
 enum obstacle_note {
     NOTE_NONE,
@@ -120,6 +140,7 @@ struct obstacle_type {
      * obstacle is found. */
     const char *sentence;
     unsigned traits;
+    unsigned ends; /* bits of enum obstacle_end */
     enum obstacle_remedy remedy;
     enum rule_entry entry; /* RULE_ENTRY_NONE: RULE_ENTRY_WAITING */
     enum obstacle_note note;

@@ -22,6 +22,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/share/namesake.h"
 #include "engine/sync/share/publication.h"
@@ -508,7 +509,7 @@ static void on_writer_done(void *sharing)
 {
     struct sharecmd *s = sharing;
 
-    copylock_release(&s->lock);
+    local_copies_unlock(&s->lock);
     group_need(s->core, s->group, on_group, s);
 }
 

@@ -15,6 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -109,23 +110,22 @@ void sharing_reserve(struct sharecmd *s, unsigned holds_up)
     uint8_t copy[INDEX_HASH];
 
     make_key(s, copy);
-    copylock_share(transfer_pool_locks(s->core), &s->place,
-                   (struct copylock_target){copy, s->name, holds_up});
+    local_copies_lock_for_share(
+        s->core, &s->place, (struct copylock_target){copy, s->name, holds_up});
 }
 
 bool sharing_await_writer(struct sharecmd *s, void (*then)(void *sharing))
 {
-    struct copylocks *locks = transfer_pool_locks(s->core);
     const struct copylock *writer;
     uint8_t copy[INDEX_HASH];
 
     make_key(s, copy);
-    writer = copylocks_find_writer(locks, copy, s->request);
+    writer = local_copies_find_writer(s->core, copy, s->request);
     if (writer != NULL) {
-        copylock_take(locks, &s->lock,
-                      (struct copylock_target){writer->copy, writer->name,
-                                               COPYLOCK_FILES},
-                      then, s);
+        local_copies_lock(s->core, &s->lock,
+                          (struct copylock_target){writer->copy, writer->name,
+                                                   COPYLOCK_FILES},
+                          then, s);
     }
     return writer != NULL;
 }
@@ -150,8 +150,8 @@ bool sharing_stop_download(struct sharecmd *s, void (*then)(void *sharing))
     }
     s->has_stopped_download = true;
     sharing_reserve(s, COPYLOCK_FILES);
-    copylock_take(
-        transfer_pool_locks(s->core), &s->lock,
+    local_copies_lock(
+        s->core, &s->lock,
         (struct copylock_target){row->copy, row->name, COPYLOCK_FILES}, then,
         s);
     return true;
@@ -214,8 +214,8 @@ static void answer(const struct sharecmd *s, int code, const char *text)
 
 void sharing_drop(struct sharecmd *s)
 {
-    copylock_release(&s->lock);
-    copylock_release(&s->place);
+    local_copies_unlock(&s->lock);
+    local_copies_unlock(&s->place);
     sharing_close_first(&s->first);
     free(s->report.left_out);
     free(s->report.lost);

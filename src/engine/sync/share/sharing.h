@@ -15,9 +15,9 @@
 #include <stdint.h>
 
 #include "engine/core/diary/receipt.h"
-#include "engine/core/state/copylock.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/update/diff.h"
+#include "engine/sync/local_copies/copy_lock.h"
 #include "msgq/rows.h"
 #include "trust/listing.h"
 #include "wire/manifest.h"
@@ -150,7 +150,7 @@ char *sharing_list_downloads(const struct core *c, const char *group);
  * not have been scanned on this computer (rules_note_folder()). */
 void sharing_note_enclosing(const struct core *c, const char *path);
 
-/* Lock the shared path with copylock_share(). `holds_up` is the scope of the
+/* Lock the shared path with COPYLOCK_SHARING. `holds_up` is the scope of the
  * writers who must wait. */
 void sharing_reserve(struct sharecmd *s, unsigned holds_up);
 

@@ -288,7 +288,7 @@ static void on_locked(void *arg)
 {
     struct sharecmd *s = arg;
 
-    copylock_release(&s->lock);
+    local_copies_unlock(&s->lock);
     sharing_adopt(s);
 }
 
@@ -302,7 +302,7 @@ static void wait_for(struct sharecmd *s, const struct index_row *row)
     /* The lock's holder may need a second lock at this path to finish. */
     sharing_reserve(s, COPYLOCK_UPDATE | COPYLOCK_RECORD);
     s->has_yielded = true;
-    copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
+    local_copies_lock(s->core, &s->lock, target, on_locked, s);
 }
 
 static void on_checked(void *arg, enum path_verdict state, const char *why)
@@ -331,8 +331,8 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
                             .role = INDEX_MAIN};
 
     indexrow_copy_key(&row, row.copy);
-    if (copylocks_holder(transfer_pool_locks(s->core), row.copy,
-                         COPYLOCK_FILES | COPYLOCK_MAIN) != NULL) {
+    if (local_copies_lock_holder(s->core, row.copy,
+                                 COPYLOCK_FILES | COPYLOCK_MAIN) != NULL) {
         wait_for(s, &row);
         return false;
     }
@@ -501,7 +501,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         if (s->on_shared != NULL) {
             s->on_shared(s);
         }
-        transfer_resume(t, s->request);
+        local_copies_resume_copy(t, s->request);
         sharing_drop(s);
     }
 }

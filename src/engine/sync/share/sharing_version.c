@@ -64,8 +64,7 @@ static bool is_own(const struct core *c, const struct index_row *row,
 
 bool sharing_is_at(const struct core *c, const struct index_row *row)
 {
-    return copylocks_holder(transfer_pool_locks(c), row->copy,
-                            COPYLOCK_SHARING) != NULL;
+    return local_copies_lock_holder(c, row->copy, COPYLOCK_SHARING) != NULL;
 }
 
 struct index_row *sharing_find_behind(struct core *c, const char *group,

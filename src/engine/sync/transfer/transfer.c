@@ -85,7 +85,10 @@ static void complete(struct transfer *t)
     t->record->good =
         t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;
     transfer_store_stamps(t);
-    transfer_secondary_completed(t);
+    transfer_tell_completed(t);
+    if (t->row->role == INDEX_FURTHER) {
+        transfer_end_swarm(t);
+    }
     if (g != NULL && t->row->role == INDEX_MAIN &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
         t->core->on_unsigned(t->core, t->record->group);

@@ -41,7 +41,7 @@ struct event_pieces;
 void transfer_adopt(struct core *c, struct index_row *row,
                     struct item_record *r, enum filejob_origin origin,
                     const char *leaves_path, uint64_t request);
-/* The same for a new download. Of `ask`, only its callback and --only count. */
+/* The same for a new download. Of `ask`, only its callback counts. */
 void transfer_download(struct core *c, struct index_row *row,
                        struct item_record *r, struct transfer_ask ask,
                        uint64_t request);
@@ -88,12 +88,17 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                        uint64_t request);
 void transfer_pause(struct transfer *t, uint64_t request); /* or stop */
 void transfer_resume(struct transfer *t, uint64_t request);
+/* The same without a refusal or an answer. This also retries after a failure.
+ */
+void transfer_set_running(struct transfer *t, bool is_running);
 
 /* A further copy of an original has stalled. */
 void transfer_refuse_unshared(struct transfer *t);
 
 /* Another copy of its item is back. */
 void transfer_find_sources(struct transfer *t);
+/* Open an unfinished one again, to build on another copy that is complete. */
+void transfer_reopen(struct transfer *t);
 void transfer_verify(struct transfer *t, uint64_t request);
 void transfer_remove(struct transfer *t, uint64_t request);
 /* Remove a download that was never complete. Its finished files get their final

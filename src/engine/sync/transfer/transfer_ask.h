@@ -38,10 +38,9 @@ typedef bool transfer_end_cb(void *owner, const struct index_row *row, int code,
                              const char *why);
 
 struct transfer_ask {
-    /* For a download, which may have no command; otherwise all NULL. */
+    /* For a download, which may have no command; otherwise both NULL. */
     transfer_end_cb *on_end;
     void *owner;
-    const char *only; /* the lines of its --only, or NULL */
     /* The files that are wanted. NULL: the current selection, even if files in
      * it were changed locally. */
     struct bitfield *files;

@@ -76,7 +76,7 @@ bool transfer_choice_is_filter_only(const struct transfer *t)
            !selection_has(t->record->filter, SELECT_GET, NULL);
 }
 
-bool transfer_choice_is_promised(const struct transfer *t)
+bool transfer_choice_is_awaited(const struct transfer *t)
 {
     return t != NULL && transfer_has_command(t);
 }

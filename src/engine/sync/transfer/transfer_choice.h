@@ -33,7 +33,7 @@ bool transfer_choice_is_filter_only(const struct transfer *t);
 bool transfer_choice_is_look(const struct transfer *t);
 
 /* Whether a command waits for the selected files. `t` may be NULL. */
-bool transfer_choice_is_promised(const struct transfer *t);
+bool transfer_choice_is_awaited(const struct transfer *t);
 
 /* Its user has now agreed to its hidden names. */
 void transfer_choice_note_consent(struct transfer *t);

@@ -70,19 +70,9 @@ static bool refuse_busy(struct transfer *t, uint64_t request)
 
 /* ---- What the user asks ------------------------------------------------ */
 
-/* The main copy holds the paused state of the whole item. So it can be paused
- * even while it is unavailable, if a secondary copy (a backup) is being
- * offered. */
 void transfer_pause(struct transfer *t, uint64_t request)
 {
-    if (transfer_is_lost(t) && !transfer_is_going(t) &&
-        transfer_row_backup(t->core, t->row) != NULL) {
-        t->row->is_retired = false;
-        t->row->is_paused = true;
-        (void)item_save_wish(profile_db(t->core->profile), t->row);
-        index_changed(t->core->index, t->row);
-        transfer_reply_row(t, request);
-    } else if (!refuse_busy(t, request)) {
+    if (!refuse_busy(t, request)) {
         /* A complete copy then counts as stopped by the user, not as
          * retired. */
         t->row->is_retired &= !t->record->complete;
@@ -136,6 +126,11 @@ void transfer_resume(struct transfer *t, uint64_t request)
     transfer_when_settled(t, request, reply_resumed);
 }
 
+void transfer_set_running(struct transfer *t, bool is_running)
+{
+    transfer_set_paused(t, !is_running);
+}
+
 void transfer_refuse_unshared(struct transfer *t)
 {
     transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_EVERIFY,
@@ -144,11 +139,16 @@ void transfer_refuse_unshared(struct transfer *t)
     transfer_set_paused(t, true);
 }
 
+void transfer_reopen(struct transfer *t)
+{
+    transfer_choice_renew(t, t->record->mode);
+    transfer_touch(t);
+}
+
 void transfer_find_sources(struct transfer *t)
 {
     if (!t->record->complete && transfer_is_stalled(t)) {
-        transfer_choice_renew(t, t->record->mode);
-        transfer_touch(t);
+        transfer_reopen(t);
     }
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_events: what a transfer tells the owner of the copies
- * (local_copies.h). A transfer knows only its own copy. It adds or removes no
- * row, and changes neither its key nor its role. */
+/* transfer_events: what a transfer tells and asks the owner of the copies
+ * (local_copies.h). A transfer adds or removes no row. It changes no key or
+ * role, and never pauses or resumes itself. */
 #ifndef P2P_ENGINE_TRANSFER_EVENTS_H
 #define P2P_ENGINE_TRANSFER_EVENTS_H
 
@@ -28,7 +28,27 @@ struct transfer_opening {
     bool has_moved;
 };
 
+/* The requests of other writers for a copy's files. */
+struct transfer_locks {
+    bool is_held, is_wanted;
+    bool is_shared; /* a share is running at its path */
+};
+
 struct transfer_events {
+    struct transfer_locks (*find_locks)(const struct core *c,
+                                        const struct index_row *row);
+    /* Whether a share holds up its download. `request` (0: none) is told so. */
+    bool (*awaits_share)(struct core *c, const struct index_row *row,
+                         uint64_t request);
+
+    /* It has taken a step. The owner may only note that. */
+    void (*on_changed)(struct core *c, const struct index_row *row);
+    /* Its download is complete. */
+    void (*on_completed)(struct core *c, struct index_row *row);
+    /* A command has stopped waiting for it. */
+    void (*on_unawaited)(struct core *c, struct index_row *row);
+    /* It is paused, and a repair needs it to run. */
+    void (*on_repair)(struct core *c, struct index_row *row);
     /* Its files are open, and it has not begun to run. It may be removed. */
     void (*on_opened)(struct core *c, const struct transfer_opening *opening);
     /* Its opening or its removal has failed, and the copy stays. */

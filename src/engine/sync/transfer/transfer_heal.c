@@ -46,6 +46,16 @@ void transfer_confirm(struct transfer *t, uint64_t request)
     }
 }
 
+/* Only the owner ends a pause. A transfer that has failed tries again. */
+static void run_for_repair(struct transfer *t)
+{
+    if (t->row->is_paused) {
+        transfer_tell_repair(t);
+    } else {
+        transfer_set_paused(t, false);
+    }
+}
+
 void transfer_heal_unchecked(struct transfer *t)
 {
     struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_CHECK]);
@@ -62,7 +72,7 @@ void transfer_heal_unchecked(struct transfer *t)
         /* An update leaves changed files alone, so let it finish and repair
          * afterwards. */
         transfer_waiter_move(w, GOAL_COMPLETE);
-        transfer_set_paused(t, false);
+        run_for_repair(t);
     }
 }
 
@@ -107,7 +117,7 @@ static void repair_download(struct transfer *t, struct waiting *w)
     if (is_repairable(t)) {
         transfer_waiter_move(w, GOAL_COMPLETE);
         transfer_choice_renew(t, ITEM_REPAIR);
-        transfer_set_paused(t, false);
+        run_for_repair(t);
     } else if (t->is_damaged) {
         transfer_refuse_outdated(t, transfer_waiter_take(w));
     } else {

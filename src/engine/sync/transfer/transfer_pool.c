@@ -7,11 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -171,8 +169,8 @@ static void read_done(void *arg)
     }
     c->pool->has_failed = transfer_of(c, row) == NULL;
     (void)map_remove(c->pool->reading, &j->row, sizeof j->row);
-    if (!c->is_stopping) { /* while stopping, this may run on a worker */
-        copylocks_wake(c->pool->locks);
+    if (row != NULL) { /* while stopping, this may run on a worker */
+        transfer_tell_changed(c, row);
     }
     for (struct record_job *next; j != NULL; j = next) {
         next = j->next;
@@ -375,8 +373,7 @@ static bool is_idle(const struct transfer *t)
            t->swarm == NULL && t->ending == NULL && t->known == NULL &&
            t->more == NULL && !t->waits_for_group &&
            !transfer_is_awaited(t, GOAL_COMPLETE) &&
-           !copylocks_is_wanted(t->core->pool->locks, t->row->copy,
-                                COPYLOCK_FILES);
+           !transfer_find_locks(t).is_wanted;
 }
 
 /* The row that was stored with the record lacks the transfer's progress and
@@ -674,112 +671,6 @@ void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
     core_stir(c);
 }
 
-/* ---- Locks -------------------------------------------------------------- */
-
-struct copylocks *transfer_pool_locks(const struct core *c)
-{
-    return c->pool->locks;
-}
-
-/* Call `visit` for each transfer of the locked copy. `visit` may remove
- * rows. */
-static void visit_locked(struct core *c, const struct copylock *l,
-                         void (*visit)(struct transfer *t))
-{
-    struct index_key *keys = NULL;
-    struct index_row *row = NULL;
-    size_t count = 0;
-
-    while ((row = index_named_copy(c->index, l->name, row)) != NULL) {
-        if (memcmp(row->copy, l->copy, INDEX_HASH) == 0) {
-            keys = mem_resize(keys, count + 1, sizeof *keys);
-            keys[count++] = row->key;
-        }
-    }
-    for (size_t i = 0; i < count; i++) {
-        row = index_find(c->index, &keys[i]);
-        if (row != NULL && row->transfer != NULL) {
-            visit(row->transfer);
-        }
-    }
-    free(keys);
-}
-
-/* End the swarm for the sake of a lock, since a swarm could rename files to
- * their final names at any moment. */
-static void stop_swarm(struct transfer *t)
-{
-    const bool is_downloading =
-        !t->record->complete && (t->swarm != NULL || t->waits_for_group);
-
-    transfer_end_swarm(t);
-    if (is_downloading) {
-        transfer_forget_group_wait(t);
-        transfer_run(t);
-    } else if (transfer_is_in(t, STAGE_REMOVING) && t->jobs == 0 &&
-               t->ending == NULL) {
-        /* Its removal waited for a lock holder, which is now asking again. */
-        transfer_touch(t);
-    }
-}
-
-/* Whether the lock has to wait for this row. An idle, unfinished copy is opened
- * first, because opening writes to it and must not happen under the lock. */
-static bool is_at_work(struct core *c, const struct copylock *l,
-                       struct index_row *row)
-{
-    const struct transfer *t = row->transfer;
-
-    if (t == NULL && (l->needs_transfer || row->state == INDEX_INCOMPLETE)) {
-        return transfer_must_wait(c, row) || transfer_of(c, row) != NULL;
-    }
-    return t != NULL &&
-           (t->jobs > 0 || t->ending != NULL || transfer_is_going(t));
-}
-
-static bool may_change_main(const struct transfer *t)
-{
-    return t != NULL &&
-           (transfer_is_going(t) || transfer_is_being_created(t)) &&
-           (t->row->role == INDEX_MAIN || t->record->claim != ITEM_CLAIM_NONE);
-}
-
-static bool yield(struct core *c, const struct copylock *l)
-{
-    struct index_row *row = NULL;
-    bool is_busy = false;
-
-    visit_locked(c, l, stop_swarm);
-    while (!is_busy &&
-           (row = index_named_copy(c->index, l->name, row)) != NULL) {
-        if (memcmp(row->copy, l->copy, INDEX_HASH) == 0) {
-            is_busy = is_at_work(c, l, row);
-        } else if ((l->scope & COPYLOCK_MAIN) != 0 &&
-                   memcmp(row->copy, l->copy, XATTR_TAG_ITEM) == 0) {
-            is_busy = may_change_main(row->transfer);
-        }
-    }
-    return !is_busy;
-}
-
-static void resume(struct core *c, const struct copylock *l)
-{
-    struct transfer *t;
-    size_t cursor = 0;
-
-    if (l->scope != COPYLOCK_SHARING) {
-        visit_locked(c, l, transfer_touch);
-        return;
-    }
-    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        if (transfer_heeds_shares(t)) {
-            transfer_touch(t);
-        }
-    }
-}
-
-static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
-
 /* ---- Life --------------------------------------------------------------- */
 
 void transfer_pool_report_to(struct core *c,
@@ -847,7 +738,6 @@ void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->reconcile = transfer_reconcile;
-    c->pool->locks = copylocks_new(c, &lock_ops);
     c->pool->groups = map_new();
     c->pool->verifying = map_new();
     c->pool->reading = map_new();
@@ -883,7 +773,6 @@ void transfer_pool_close(struct core *c)
         transfer_drop(t);
         index_set_transfer(c->index, row, NULL);
     }
-    copylocks_free(c->pool->locks);
     map_free(c->pool->groups, group_drop);
     map_free(c->pool->reading, NULL);
     map_free(c->pool->verifying, NULL);

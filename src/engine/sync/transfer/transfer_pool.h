@@ -100,7 +100,7 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
 /* Make a copy the active one of its version, or put it on standby; for
- * active_copy.c. At most one row of a version is active. */
+ * step_active.c. At most one row of a version is active. */
 void transfer_pool_activate(struct core *c, struct index_row *row);
 void transfer_pool_deactivate(struct core *c, struct index_row *row);
 
@@ -117,8 +117,5 @@ void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is);
 /* Schedule a malloc_trim(), to return the memory of freed records to the
  * system. */
 void transfer_pool_trim_soon(struct core *c);
-
-/* The locks of all copies (core/state/copylock.h). */
-struct copylocks *transfer_pool_locks(const struct core *c);
 
 #endif /* P2P_ENGINE_TRANSFER_POOL_H */

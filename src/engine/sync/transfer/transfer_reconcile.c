@@ -3,7 +3,6 @@
 
 #include "engine/sync/transfer/transfer_reconcile.h"
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/transfer/transfer_check.h"
@@ -25,9 +24,8 @@ bool transfer_heeds_shares(const struct transfer *t)
 
 static enum transfer_step next_step(const struct transfer *t)
 {
-    struct copylocks *locks = t->core->pool->locks;
+    const struct transfer_locks locks = transfer_find_locks(t);
     const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
-    const uint8_t *copy = t->row->copy;
 
     /* A held copy lock counts as a job. A requested one counts as standby, so
      * that no swarm starts. */
@@ -37,17 +35,15 @@ static enum transfer_step next_step(const struct transfer *t)
         .is_open = t->content != NULL,
         .is_complete = t->record->complete,
         .is_active = t->row->is_offered || t->swarm != NULL,
-        .has_job = t->jobs > 0 || transfer_is_locked(t),
+        .has_job = t->jobs > 0 || locks.is_held,
         .has_ending_swarm = t->ending != NULL,
         .asks_group = t->waits_for_group,
         .is_unchecked = transfer_check_is_due(t),
         .is_new_share = t->origin == FILEJOB_SHARE,
-        .is_standby = t->row->is_standby ||
-                      copylocks_is_wanted(locks, copy, COPYLOCK_FILES),
+        .is_standby = t->row->is_standby || locks.is_wanted,
         .is_back = t->comes_back,
         .waits_for_share = transfer_heeds_shares(t) &&
-                           !copylocks_may_write(locks, copy, COPYLOCK_RECORD,
-                                                w != NULL ? w->request : 0),
+                           transfer_awaits_share(t, w != NULL ? w->request : 0),
         .wants_run = !t->row->is_paused,
         .wants_fill = t->to_fill != BITFIELD_NONE,
         .wants_files = t->more != NULL,
@@ -122,7 +118,7 @@ void transfer_reconcile(struct transfer *t)
         steps[step](t);
     }
     t->is_reconciling = false;
-    copylocks_wake(t->core->pool->locks);
+    transfer_tell_changed(t->core, t->row);
     if (step == STEP_FORGET) {
         transfer_finish_removal(t);
     } else if (is_settled(t)) {

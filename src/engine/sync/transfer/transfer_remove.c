@@ -7,7 +7,6 @@
 #include <stdlib.h>
 
 #include "engine/core/diary/receipt.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -336,8 +335,7 @@ static bool is_used_by_other(const struct transfer *t)
             return true;
         }
     }
-    return copylocks_holder(t->core->pool->locks, t->row->copy,
-                            COPYLOCK_SHARING) != NULL;
+    return transfer_find_locks(t).is_shared;
 }
 
 /* Whether `o` lies inside `place`, the path of `row`, or is a folder that

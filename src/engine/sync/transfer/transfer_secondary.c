@@ -47,11 +47,6 @@ void transfer_secondary_end_waits(struct transfer *t)
     free(why);
 }
 
-void transfer_secondary_begin(struct transfer *t, bool is_paused)
-{
-    transfer_set_paused(t, is_paused);
-}
-
 /* Whether this computer has another copy of its version. */
 static bool has_twin(const struct transfer *t)
 {
@@ -99,25 +94,6 @@ void transfer_secondary_opened(struct transfer *t)
                     _("%s must first finish in %s, where its download began, "
                       "and is then copied to %s"),
                     r->name, rival->directory, r->directory);
-    }
-}
-
-void transfer_secondary_completed(struct transfer *t)
-{
-    struct index_row *row = NULL;
-
-    if (t->row->role == INDEX_FURTHER) {
-        t->row->is_paused = false;
-        transfer_end_swarm(t);
-    }
-    while ((row = index_with_hash(t->core->index, t->hash, row)) != NULL) {
-        struct transfer *other = row->transfer;
-
-        if (other != NULL && other != t && row->is_standby &&
-            !other->record->complete && !transfer_is_going(other)) {
-            transfer_choice_renew(other, other->record->mode);
-            transfer_touch(other);
-        }
     }
 }
 

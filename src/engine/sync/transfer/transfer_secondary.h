@@ -10,10 +10,9 @@ struct core;
 struct err;
 struct transfer;
 
-/* A main copy becomes a secondary one. Before its role changes, the commands
- * that wait for an unfinished one fail. After that, it is paused or runs. */
+/* Fail the commands that wait for an unfinished main copy, before it becomes a
+ * secondary one. */
 void transfer_secondary_end_waits(struct transfer *t);
-void transfer_secondary_begin(struct transfer *t, bool is_paused);
 
 /* Find out on a worker which version lies at the path of a complete secondary
  * copy, since another disk may be mounted there. Switch the transfer to that
@@ -27,9 +26,6 @@ void transfer_secondary_opened(struct transfer *t);
 /* Whether the secondary download `t` gets the swarm before that of the main
  * copy: it is awaited, and lacks less than half as much. */
 bool transfer_secondary_goes_first(const struct transfer *t);
-/* Call when a download of any role has become complete. Standby downloads of
- * the same version then search for local sources again. */
-void transfer_secondary_completed(struct transfer *t);
 
 /* Copy the next batch of pieces from the other local copies, on a worker.
  * `on_end` is called with the error after a failure, or with NULL once all

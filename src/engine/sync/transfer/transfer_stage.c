@@ -9,7 +9,6 @@
 
 #include "engine/core/hook/download_hook.h"
 #include "engine/core/diary/receipt.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -214,8 +213,51 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
         t->core->on_item(t->core, t->hash);
     }
     transfer_tell_progress(t);
-    copylocks_wake(t->core->pool->locks);
+    transfer_tell_changed(t->core, t->row);
     core_stir(t->core);
+}
+
+struct transfer_locks transfer_find_locks(const struct transfer *t)
+{
+    const struct transfer_events *owner = t->core->pool->events;
+
+    return owner != NULL ? owner->find_locks(t->core, t->row)
+                         : (struct transfer_locks){0};
+}
+
+bool transfer_awaits_share(const struct transfer *t, uint64_t request)
+{
+    const struct transfer_events *owner = t->core->pool->events;
+
+    return owner != NULL && owner->awaits_share(t->core, t->row, request);
+}
+
+void transfer_tell_changed(struct core *c, const struct index_row *row)
+{
+    if (c->pool->events != NULL) {
+        c->pool->events->on_changed(c, row);
+    }
+}
+
+void transfer_tell_completed(struct transfer *t)
+{
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_completed(t->core, t->row);
+    }
+}
+
+void transfer_tell_unawaited(struct transfer *t)
+{
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_unawaited(t->core, t->row);
+    }
+}
+
+void transfer_tell_repair(struct transfer *t)
+{
+    if (t->core->pool->events != NULL) {
+        t->core->pool->events->on_repair(t->core, t->row);
+    }
 }
 
 void transfer_tell_key(struct transfer *t, struct index_key key)

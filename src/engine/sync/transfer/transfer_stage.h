@@ -19,6 +19,7 @@
 #include "engine/local/update/lastcopy.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/transfer/transfer_ask.h"
+#include "engine/sync/transfer/transfer_events.h"
 #include "msgq/event.h"
 #include "util/state.h"
 #include "engine/sync/transfer/transfer_decide.h"
@@ -31,7 +32,6 @@ struct index_row;
 struct map;
 struct timer;
 struct transfer;
-struct transfer_events;
 
 /* A waiter may pass to the transfer of another version, so it keeps no index
  * into a manifest. */
@@ -42,11 +42,9 @@ struct waiting {
     enum transfer_goal goal;
     enum transfer_scope scope;
     bool was_whole; /* every file was selected and complete when it came */
-    bool pauses;    /* its end pauses a download that nobody else awaits */
-    /* These three are as in struct transfer_ask. */
+    /* These two are as in struct transfer_ask. */
     transfer_end_cb *on_end;
     void *owner;
-    char *only;
     bool needs_intact;       /* it fails if a wanted file was changed here */
     struct map *paths;       /* the set of wanted files; NULL: all */
     transfer_reply_fn reply; /* GOAL_SETTLED */
@@ -121,7 +119,6 @@ struct transfer_pool {
     size_t settled; /* transfers that came to rest since the last sweep */
     size_t waking;
     bool is_pressed;
-    struct copylocks *locks;
     void (*reconcile)(struct transfer *t); /* for transfer_touch() */
     const struct transfer_events *events;  /* or NULL */
     LIST_HEAD(, transfer_watcher) watchers;
@@ -235,7 +232,13 @@ void transfer_post_warning(const struct transfer *t, char *text, char *brief);
 /* The row becomes standby (index.h), and its swarm and its offer end. */
 void transfer_deactivate(struct core *c, struct index_row *row);
 
-/* Report `on_key` and `on_failed` of transfer_events.h. */
+/* These call the owner (transfer_events.h), if there is one. */
+struct transfer_locks transfer_find_locks(const struct transfer *t);
+bool transfer_awaits_share(const struct transfer *t, uint64_t request);
+void transfer_tell_changed(struct core *c, const struct index_row *row);
+void transfer_tell_completed(struct transfer *t);
+void transfer_tell_unawaited(struct transfer *t);
+void transfer_tell_repair(struct transfer *t);
 void transfer_tell_key(struct transfer *t, struct index_key key);
 void transfer_tell_failed(struct transfer *t);
 

@@ -24,7 +24,7 @@ bool transfer_is_of_rule(const struct transfer *t);
 bool transfer_update_prepare(struct transfer *older);
 
 /* Turn a download into a paused update with closed files. Call it in the turn
- * of the loop in which the copy's lock (copylock.h) was granted.
+ * of the loop in which the copy's lock (copy_lock.h) was granted.
  * transfer_come_back() reopens the files. */
 void transfer_update_suspend(struct transfer *t, const char *staging);
 

@@ -8,7 +8,6 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/receipt.h"
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
 #include "engine/group/history/group.h"
@@ -254,10 +253,20 @@ bool transfer_is_being_stored(const struct transfer *t)
            !t->row->was_here;
 }
 
+bool transfer_is_unawaited(const struct transfer *t)
+{
+    return !t->record->complete && !transfer_is_awaited(t, GOAL_COMPLETE) &&
+           !transfer_is_going(t);
+}
+
+struct core *transfer_core(const struct transfer *t)
+{
+    return t->core;
+}
+
 bool transfer_is_locked(const struct transfer *t)
 {
-    return copylocks_holder(t->core->pool->locks, t->row->copy,
-                            COPYLOCK_FILES) != NULL;
+    return transfer_find_locks(t).is_held;
 }
 
 bool transfer_is_being_looked_at(const struct transfer *t)

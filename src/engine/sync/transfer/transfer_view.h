@@ -123,4 +123,9 @@ bool transfer_is_stalled(const struct transfer *t);
 /* Of a further copy that needed no other computer: the main copy, or NULL. */
 const struct index_row *transfer_find_source(const struct transfer *t);
 
+/* Whether it is an unfinished download for which nobody waits. */
+bool transfer_is_unawaited(const struct transfer *t);
+
+struct core *transfer_core(const struct transfer *t);
+
 #endif /* P2P_ENGINE_TRANSFER_VIEW_H */

@@ -25,7 +25,6 @@
 #include "engine/local/update/storage_update.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_kept.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -241,31 +240,25 @@ uint64_t transfer_waiter_take(struct waiting *w)
     STAILQ_REMOVE(&w->transfer->waiters[w->goal], w, waiting, link);
     task_disown(w->transfer->core, request, w);
     map_free(w->paths, NULL);
-    free(w->only);
     free(w);
     return request;
 }
 
-/* Take the waiter, and tell its pending download the result. Returns the
- * request that is to be answered now, or 0. The download of a further copy ends
- * with the failure of its last command. */
+/* Take the waiter, and tell its download request the result. Returns the
+ * command that is to be answered now, or 0. */
 static uint64_t transfer_waiter_end(struct waiting *w, int code,
                                     const char *why)
 {
     struct transfer *t = w->transfer;
-    struct core *c = t->core;
     transfer_end_cb *on_end = w->on_end;
     void *owner = w->owner;
-    const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
     if (on_end != NULL && on_end(owner, t->row, code, why)) {
         return 0;
     }
-    if (request != 0 && (pauses || t->row->role == INDEX_FURTHER) &&
-        !t->record->complete && !transfer_is_awaited(t, GOAL_COMPLETE) &&
-        !transfer_is_going(t) && !c->is_stopping) {
-        transfer_set_paused(t, true);
+    if (request != 0) {
+        transfer_tell_unawaited(t);
     }
     return request;
 }
@@ -436,25 +429,21 @@ void transfer_refuse_all(struct transfer *t, int code, const char *why)
     }
 }
 
+struct event *transfer_download_reply(struct transfer *t, uint64_t request)
+{
+    return make_reply(t, request, ANSWER_DOWNLOAD);
+}
+
 static void answer_waiter(struct waiting *w)
 {
     struct transfer *t = w->transfer;
-    struct core *c = t->core;
-    const bool is_download = w->on_end != NULL;
-    char *only = mem_strdup(w->only);
+    const enum answer_kind kind =
+        w->on_end != NULL ? ANSWER_DOWNLOAD : ANSWER_COMPLETE;
     const uint64_t request = transfer_waiter_end(w, 0, NULL);
 
     if (request != 0) {
-        struct event *e = make_reply(
-            t, request, is_download ? ANSWER_DOWNLOAD : ANSWER_COMPLETE);
-
-        if (is_download && t->row->role == INDEX_FURTHER) {
-            transfer_kept_answer(t, only, e);
-        } else {
-            core_post(c, e);
-        }
+        core_post(t->core, make_reply(t, request, kind));
     }
-    free(only);
 }
 
 void transfer_answer_complete(struct transfer *t)
@@ -502,16 +491,6 @@ static void cancel_wait(void *waiting)
     transfer_touch(t);
 }
 
-void transfer_pause_at_cancel(struct transfer *t, uint64_t request)
-{
-    struct waiting *w;
-
-    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
-    {
-        w->pauses |= w->request == request;
-    }
-}
-
 struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
                                     uint64_t request)
 {
@@ -553,7 +532,6 @@ struct waiting *transfer_answer_later(struct transfer *t, uint64_t request,
     w = transfer_waiter_add(t, GOAL_COMPLETE, request);
     w->on_end = ask->on_end;
     w->owner = ask->owner;
-    w->only = mem_strdup(ask->only);
     w->needs_intact = ask->files != NULL;
     if (ask->files != NULL && !bitfield_is_full(ask->files)) {
         w->paths = list_paths(t->record->manifest, ask->files);

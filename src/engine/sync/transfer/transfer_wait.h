@@ -12,6 +12,7 @@
 #include "engine/sync/transfer/transfer_ask.h"
 
 struct core;
+struct event;
 struct item_record;
 struct map;
 struct storage;
@@ -64,7 +65,7 @@ void transfer_lose_patience(struct core *c);
 /* Answer with the cause that its row has; or that there is none. */
 void transfer_answer_why(struct transfer *t, uint64_t request);
 
-/* The cancel of `request` will pause its download, unless others await it. */
-void transfer_pause_at_cancel(struct transfer *t, uint64_t request);
+/* The reply to a download of `t` that has succeeded, for core_post(). */
+struct event *transfer_download_reply(struct transfer *t, uint64_t request);
 
 #endif /* P2P_ENGINE_TRANSFER_WAIT_H */

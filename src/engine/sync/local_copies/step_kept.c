@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/transfer_kept.h"
+#include "engine/sync/local_copies/step_kept.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/move.h"
@@ -18,7 +18,12 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/plan.h"
-#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/event.h"
+#include "trust/listing.h"
+#include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -52,7 +57,7 @@ static void backup_clear(void *backup)
 {
     struct kept_backup *b = backup;
 
-    copylock_release(&b->lock);
+    local_copies_unlock(&b->lock);
     if (b->reply != NULL) {
         event_free(b->reply);
     }
@@ -239,58 +244,60 @@ static struct kept_folder describe_folder(const struct index_row *row)
     return x;
 }
 
-static void start_backup(struct transfer *t, const struct index_row *archive,
-                         const char *only, struct event *reply)
+static void start_backup(struct core *c, const struct index_row *row,
+                         const struct index_row *archive, const char *only,
+                         struct event *reply)
 {
-    struct kept_backup *b = task_new(
-        t->core, &(struct command){.request = reply->request}, &backup_task);
+    struct kept_backup *b =
+        task_new(c, &(struct command){.request = reply->request}, &backup_task);
 
     b->reply = reply;
-    b->db = profile_db(t->core->profile);
+    b->db = profile_db(c->profile);
     b->from = describe_folder(archive);
-    b->to = describe_folder(t->row);
-    b->manifest = manifest_ref(t->record->manifest);
-    b->filter = selection_copy(t->record->filter);
+    b->to = describe_folder(row);
+    b->manifest = manifest_ref(transfer_manifest(row->transfer));
+    b->filter = transfer_choice_filter(row->transfer);
     selection_add(&b->only, SELECT_ONLY, only);
-    copylock_await(
-        t->core->pool->locks, &b->lock,
-        (struct copylock_target){b->to.copy, t->row->name, COPYLOCK_FILES},
-        &b->task, on_locked);
+    local_copies_await_lock(
+        &b->task, &b->lock,
+        (struct copylock_target){b->to.copy, row->name, COPYLOCK_FILES},
+        on_locked);
 }
 
 /* The main copy if it has kept files; else NULL. */
-static const struct index_row *find_archive(const struct transfer *t)
+static const struct index_row *find_archive(struct core *c,
+                                            const struct index_row *row)
 {
     static const unsigned kinds[] = {INDEX_DOWNLOAD, INDEX_ORIGINAL};
     struct listing l;
 
-    indexrow_listing(t->row, &l);
+    indexrow_listing(row, &l);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-        const struct index_row *row = index_main(t->core->index, &l, kinds[i]);
+        const struct index_row *main_copy = index_main(c->index, &l, kinds[i]);
 
-        if (row != NULL &&
-            kept_totals(profile_db(t->core->profile), row->copy).files > 0) {
-            return row;
+        if (main_copy != NULL &&
+            kept_totals(profile_db(c->profile), main_copy->copy).files > 0) {
+            return main_copy;
         }
     }
     return NULL;
 }
 
-void transfer_kept_answer(struct transfer *t, const char *only,
-                          struct event *reply)
+void step_kept_answer(struct core *c, const struct index_row *row,
+                      const char *only, struct event *reply)
 {
-    struct profiledb *db = profile_db(t->core->profile);
+    struct profiledb *db = profile_db(c->profile);
     const struct index_row *archive =
-        t->row->is_directory ? find_archive(t) : NULL;
+        row->is_directory ? find_archive(c, row) : NULL;
 
-    if (archive != NULL && kept_choice(db, t->row->copy) == KEEP_ON) {
-        start_backup(t, archive, only, reply);
+    if (archive != NULL && kept_choice(db, row->copy) == KEEP_ON) {
+        start_backup(c, row, archive, only, reply);
         return;
     }
     if (archive != NULL) {
         const unsigned count = (unsigned)kept_totals(db, archive->copy).files;
 
-        core_warn(t->core, reply->request, "kept_not_copied", t->row->group,
+        core_warn(c, reply->request, "kept_not_copied", row->group,
                   ngettext("%u kept file of %s/%s is not copied; --keep copies "
                            "it too.",
                            "%u kept files of %s/%s are not copied; --keep "
@@ -298,5 +305,5 @@ void transfer_kept_answer(struct transfer *t, const char *only,
                            count),
                   count, archive->directory, archive->file_name);
     }
-    core_post(t->core, reply);
+    core_post(c, reply);
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* One list has the locks of all copies. It is short, since only commands enter
- * it, and transfers do not. copylock.h has the rules. */
+ * it, and transfers do not. copy_lock.h has the rules. */
 #include "config.h"
 
-#include "engine/core/state/copylock.h"
+#include "engine/sync/local_copies/lock_table.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +19,7 @@
 struct copylocks {
     TAILQ_HEAD(, copylock) queue;
     uint64_t departures; /* from the queue, which invalidate a walk */
-    struct timer *grant, *observer;
+    struct timer *grant;
     const struct copylocks_ops *ops;
     struct core *core;
 };
@@ -228,11 +228,7 @@ static void on_grant(void *locks)
 static void resume(struct copylocks *all, const struct copylock *l)
 {
     copylocks_wake(all);
-    if (all->observer != NULL) {
-        timer_start(all->observer, 0);
-    }
-    if (all->ops != NULL &&
-        ((l->scope & COPYLOCK_FILES) != 0 || l->is_awaited)) {
+    if (all->ops != NULL) {
         all->ops->resume(all->core, l);
     }
 }
@@ -316,11 +312,6 @@ bool copylock_try(struct copylocks *all, struct copylock *l,
         set_held(l, true);
     }
     return l->is_held;
-}
-
-void copylocks_observe(struct copylocks *all, struct timer *timer)
-{
-    all->observer = timer;
 }
 
 struct copylocks *copylocks_new(struct core *c, const struct copylocks_ops *ops)
