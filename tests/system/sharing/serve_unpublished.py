@@ -4,6 +4,7 @@
 import itertools
 import shutil
 import signal
+import sys
 from pathlib import Path
 
 from backloglib import run_parts
@@ -228,28 +229,36 @@ def copied_while_off(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def changed_offline(lab: Lab, anna: Client, bob: Client) -> None:
-    """The server publishes a copy and a moved file before it can reach the tracker again."""
+    """Files are copied and moved before their server can reach the tracker again."""
+    def expect_private(marker: str) -> None:
+        write(top / marker, 'a namesake of ' + marker)
+        wait_for(lambda: bob.transfer(marker.replace('/', '--')), 'the offline share of ' + marker)
+        reply = bob.ask('serve %s club' % top)
+        check(not any(map(bob.transfer, ('copy--pay', 'edited--pay', 'old--key', 'renamed'))),
+              'no form of an unpublished file is shared')
+        check(not reply['ok'] and 'tracker' in reply['error']['message'], 'serve says why')
+
     top = serve(lab, bob)
-    write(top / 'shop/key', 'key')
-    write(top / 'shop/till', 'till')
+    for name in 'shop/key', 'shop/till', 'plan':
+        write(top / name, name)
     shutil.copytree(top / 'office', top / 'earlier', copy_function=shutil.copy)
     bob.do('serve %s club' % top)
     bob.stop()
-    for name in 'office--pay', 'shop--key':
+    for name in 'office--pay', 'shop--key', 'plan':
         anna.do('unpublish club ' + name)
     lab.tracker.stop()
+    shutil.copytree(top / 'office', top / 'edited', copy_function=shutil.copy)
+    write(top / 'edited/pay', 'edited after the copy')
+    write((top / 'shop').rename(top / 'old') / 'key', 'edited after the move')
+    bob.start()
+    expect_private('monday/menu')
     shutil.copytree(top / 'office', top / 'copy', copy_function=shutil.copy)
-    (top / 'shop').rename(top / 'old')
-    bob.start()
-    wait_for(lambda: bob.transfer('copy--pay') and bob.transfer('old--key'), 'the offline shares')
-    bob.stop()
+    (top / 'plan').rename(top / 'renamed')
+    expect_private('tuesday/menu')
     lab.tracker.start()
-    bob.start()
-    bob.do('serve %s club' % top)
-    public = {'menu', 'office--rota', 'earlier--pay', 'earlier--rota', 'copy--rota', 'old--till'}
-    wait_for(lambda: not bob.transfer('copy--pay') and not bob.transfer('old--key'),
-             'both to be withdrawn')
-    wait_for(lambda: set(listed(bob)) == public, 'the other files to stay')
+    public = {'menu', 'office--rota', 'earlier--pay', 'earlier--rota', 'copy--rota',
+              'edited--rota', 'old--till', 'monday--menu', 'tuesday--menu'}
+    wait_for(lambda: set(listed(bob)) == public, 'the other files once the tracker is back')
 
 
 def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
@@ -269,6 +278,7 @@ def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
     check('dinner' in listed(anna), 'its own withdrawal holds nothing back')
 
 
-run(lambda: run_parts(namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced,
-                      among_others, by_admin, moved_while_off, copied_while_off, changed_offline,
-                      own_withdrawal, stays, never_sampled))
+PARTS = {part.__name__: part for part in (
+    namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced, among_others, by_admin,
+    moved_while_off, copied_while_off, changed_offline, own_withdrawal, stays, never_sampled)}
+run(lambda: run_parts(*(PARTS[name] for name in sys.argv[1:] or PARTS)))

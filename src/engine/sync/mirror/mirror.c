@@ -27,7 +27,6 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/serve_question.h"
-#include "engine/sync/mirror/serve_unconfirmed.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/sharing.h"
@@ -235,8 +234,6 @@ static struct map *list_published(void *arg, const struct map *files)
 {
     struct mirror *s = arg;
     struct map *set = map_new();
-    /* An unconfirmed file may be a copy of the one that is sought. */
-    const bool is_search = serve_unpublished_is_sought(s);
     const struct index_row *row;
     char path[PATH_MAX];
     size_t cursor = 0, size;
@@ -250,8 +247,7 @@ static struct map *list_published(void *arg, const struct map *files)
     }
     while (files == NULL &&
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
-        if (mirror_work_path(s, row, path) &&
-            !(is_search && serve_unconfirmed_has(s, path))) {
+        if (mirror_work_path(s, row, path)) {
             tree_collect_path(set, path);
         }
     }
@@ -354,7 +350,6 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
                                  s->directory);
     rules_note_folder(profile_db(s->core->profile), s->directory);
     s->unpublished = unpublished_load(profile_db(s->core->profile), s->group);
-    serve_unconfirmed_open(s);
     s->changed_rows = map_new();
     s->refused = map_new();
     s->held = map_new();
@@ -380,7 +375,6 @@ void mirror_forget(struct mirror *s)
 {
     profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
                             s->disks_prefix, strlen(s->disks_prefix));
-    serve_unconfirmed_forget(s);
 }
 
 void mirror_free(struct mirror *s)
@@ -393,7 +387,6 @@ void mirror_free(struct mirror *s)
     map_free(s->disks, free);
     free(s->disks_prefix);
     unpublished_free(s->unpublished);
-    serve_unconfirmed_close(s);
     map_free(s->changed_rows, free);
     map_free(s->refused, free);
     map_free(s->held, free);

@@ -62,12 +62,6 @@ struct mirror_plan {
     struct timer *timer;
 };
 
-/* See serve_unconfirmed.h. */
-struct serve_unconfirmed {
-    char *prefix;      /* of the stored paths */
-    struct map *paths; /* set */
-};
-
 struct mirror {
     struct core *core;
     char *user_id, *group, *directory;
@@ -84,7 +78,6 @@ struct mirror {
     const char *away_cause;   /* that reason as a keyword for scripts */
 
     struct unpublished *unpublished; /* of the group */
-    struct serve_unconfirmed unconfirmed;
     struct serve_question *question; /* under way, or NULL */
     bool has_asked;                  /* since the mirror was last woken */
 

@@ -16,7 +16,6 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/serve_renames.h"
-#include "engine/sync/mirror/serve_unconfirmed.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/publication.h"
@@ -341,10 +340,9 @@ static unsigned count_surplus_files(const struct mirror *s)
     return s->answer.left_out.totals[LEFTOUT_TOO_MANY];
 }
 
-/* Record an error that is not the fault of one file. A retry is scheduled only
- * for the errors below. A lost connection needs no timer, since the next
- * session wakes the mirror. */
-static void note_problem(struct mirror *s, int code, const char *text)
+/* A retry is scheduled only for the errors below. A lost connection needs no
+ * timer, since the next session wakes the mirror. */
+void mirror_work_note_problem(struct mirror *s, int code, const char *text)
 {
     if (s->problem.code == 0) {
         core_touch_file(s->core, s->group, NULL);
@@ -394,7 +392,7 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
         (void)err_set(&s->full, code, "%s", text);
         mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
     } else if (mirrorplan_is_transient(code) || err_is_no_room(code)) {
-        note_problem(s, code, text);
+        mirror_work_note_problem(s, code, text);
         mirror_work_drop_all(s); /* the others would be hashed in vain */
     } else {
         refuse(s, w, code, text);
@@ -437,7 +435,7 @@ static void on_restored(void *arg, int code, const char *text)
 
     w->is_unlisted = code == P2P_EVERIFY;
     if (mirrorplan_is_transient(code)) {
-        note_problem(s, code, text);
+        mirror_work_note_problem(s, code, text);
     } else if (was_unpublished(s, w, row)) {
         serve_unpublished_add(s, w->file.path, row);
         mirror_work_drop_all(s); /* one of the new files may be that one */
@@ -499,7 +497,7 @@ static void on_withdrawn(void *arg, int code, const char *text)
     /* On P2P_EACCES the item is another member's, and is only forgotten
      * locally. */
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
-        note_problem(s, code, text);
+        mirror_work_note_problem(s, code, text);
     } else if (row != NULL) {
         forget_item(s, row);
         if (code == 0 || w->is_unlisted) {
@@ -706,9 +704,6 @@ static bool start(struct mirror *s, struct mirror_step *w)
         mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
         return false;
     }
-    if (old == NULL) {
-        serve_unconfirmed_note(s, w->file.path);
-    }
     return start_sharing(s, w, old);
 }
 
@@ -752,7 +747,6 @@ static void settle(struct mirror *s)
         return;
     }
     tell_full(s);
-    serve_unconfirmed_settle(s);
     if (!s->is_settled) {
         s->is_settled = true;
         core_notice(s->core, NOTICE_DONE, s->group, NULL,

@@ -72,4 +72,8 @@ void mirror_work_share(struct mirror *s, const char *path,
 bool mirror_work_accept(struct mirror *s, const char *path,
                         const struct command *command);
 
+/* Record an error that holds up publishing, and is not the fault of one file.
+ * `text` may be NULL. */
+void mirror_work_note_problem(struct mirror *s, int code, const char *text);
+
 #endif /* P2P_ENGINE_MIRROR_WORK_H */

@@ -20,7 +20,6 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/serve_question.h"
 #include "engine/sync/mirror/serve_renames.h"
-#include "engine/sync/mirror/serve_unconfirmed.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/path_check/path_mark.h"
@@ -373,11 +372,6 @@ static void compare_row(struct mirror *s, struct index_row *row)
         return;
     }
     local_copies_set_served(row, true);
-    if (found != NULL && !row->is_withdrawn && serve_unconfirmed_has(s, path) &&
-        serve_unpublished_has(s, path)) {
-        mirror_work_add(s, path, NULL, row);
-        return;
-    }
     serve_unpublished_note_row(s, path, row);
     file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || place_served_is_away(s->disks, path)) {
@@ -494,8 +488,8 @@ void serve_diff_on_timer(void *mirror)
     if (s->plan.found->paths == NULL) {
         s->planned_ms = loop_now_ms(s->core->loop);
         serve_unpublished_end(s, s->plan.found);
-        serve_question_ask(s);
     }
+    serve_question_ask(s);
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
     treewatch_go_on(s->watch);

@@ -7,7 +7,8 @@
 
 struct mirror;
 
-/* Call this after a full scan has been compared, before its steps start. */
+/* Call this after a scan has been compared, before its steps start. If the
+ * tracker cannot answer, only the files of serve_duplicates.h wait. */
 void serve_question_ask(struct mirror *s);
 void serve_question_stop(struct mirror *s);
 

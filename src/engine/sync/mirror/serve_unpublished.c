@@ -182,7 +182,8 @@ static bool reload(struct mirror *s)
     return true;
 }
 
-bool serve_unpublished_is_sought(const struct mirror *s)
+/* Whether a file was unpublished that no scan has looked for yet. */
+static bool is_any_sought(const struct mirror *s)
 {
     const struct unpublished_file *f;
     size_t cursor = 0;
@@ -206,7 +207,7 @@ bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
             return false;
         }
     }
-    return !serve_unpublished_is_sought(s);
+    return !is_any_sought(s);
 }
 
 void serve_unpublished_end(struct mirror *s, const struct dirscan *found)

@@ -26,9 +26,6 @@ bool serve_unpublished_take(struct mirror *s, const char *path);
  * served. */
 void serve_unpublished_forget(struct core *c, const struct command *command);
 
-/* Whether a file was unpublished that no scan has looked for yet. */
-bool serve_unpublished_is_sought(const struct mirror *s);
-
 /* Read what a scan has stored. Returns false if a full scan must replace it. */
 bool serve_unpublished_begin(struct mirror *s, const struct dirscan *found);
 /* Call this after a full scan has been compared. */
