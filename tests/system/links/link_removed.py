@@ -29,7 +29,10 @@ def main() -> None:
 
         obstacle = Path(bob.state, 'trash')
         obstacle.touch()
-        check(not bob.ask('remove lab memo')['ok'], 'remove fails without a trash')
+        reply = bob.ask('remove lab memo')
+        check(not reply['ok'], 'remove fails without a trash')
+        check('link_ended' not in reply.get('warnings', []) and memo['id'] not in bob.log(),
+              'and does not say that a link has ended')
         obstacle.unlink()
         check(memo['id'] in [row['id'] for row in bob.do('links')], 'then it ends no link')
         wait_for(lambda: gives(memo, '', 'memo') and gives(group, 'memo', 'memo'), 'the file')

@@ -17,6 +17,12 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+struct task_warning {
+    struct task_warning *next;
+    const char *word;
+    char *group, *text;
+};
+
 struct task_entry {
     uint64_t request;
     unsigned needs;
@@ -24,6 +30,7 @@ struct task_entry {
     void (*cancel)(void *owner); /* NULL: it has no owner */
     void *owner;
     char *text;
+    struct task_warning *warnings; /* for a successful answer */
     const char *sequel;
     uint64_t detach; /* a command to answer after this one, or 0 */
     bool is_canceled, has_told_wait;
@@ -47,10 +54,19 @@ static void drop_entry(void *entry)
 {
     struct task_entry *k = entry;
 
-    if (k != NULL) {
-        free(k->text);
-        free(k);
+    if (k == NULL) {
+        return;
     }
+    while (k->warnings != NULL) {
+        struct task_warning *w = k->warnings;
+
+        k->warnings = w->next;
+        free(w->group);
+        free(w->text);
+        free(w);
+    }
+    free(k->text);
+    free(k);
 }
 
 static bool is_same_front(uint64_t a, uint64_t b)
@@ -104,6 +120,10 @@ static void post_reply(struct core *c, struct event *e)
         k->is_done = true;
         if (e->code == 0 && e->text == NULL) {
             e->text = mem_strdup(k->text);
+        }
+        for (const struct task_warning *w = k->warnings;
+             w != NULL && e->code == 0; w = w->next) {
+            core_warn(c, e->request, w->word, w->group, "%s", w->text);
         }
     }
     if (c->hold_reply != NULL && c->hold_reply(c, e)) {
@@ -521,6 +541,19 @@ void task_tell_wait(struct core *c, uint64_t request, char *text)
         core_post(c, e);
     }
     free(text);
+}
+
+void task_warn_on_success(struct core *c, uint64_t request, const char *word,
+                          const char *group, const char *text)
+{
+    struct task_entry *k = find(c, request);
+
+    if (k != NULL) {
+        const struct task_warning w = {k->warnings, word, mem_strdup(group),
+                                       mem_strdup(text)};
+
+        k->warnings = mem_dup(&w, sizeof w);
+    }
 }
 
 void task_set_text(struct core *c, uint64_t request, const char *text)

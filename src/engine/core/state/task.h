@@ -163,6 +163,11 @@ void task_tell_wait(struct core *c, uint64_t request, char *text);
 void task_set_text(struct core *c, uint64_t request, const char *text);
 const char *task_text(const struct core *c, uint64_t request);
 
+/* Like core_warn(), but only if the command succeeds, just before its answer.
+ * `word` must be static. */
+void task_warn_on_success(struct core *c, uint64_t request, const char *word,
+                          const char *group, const char *text);
+
 /* ---- For the engine ------------------------------------------------------ */
 
 void tasks_open(struct core *c);

@@ -10,6 +10,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/front/web/weblinktypes.h"
 #include "engine/front/web/webrecord.h"
 #include "engine/group/catalog/catalog.h"
@@ -517,7 +518,7 @@ static void warn_of_removal(struct core *c, const struct weblink *l,
                ? describe_end(l, g, _("this computer no longer has its item"))
                : mem_printf(_("The link %08x to %s no longer gives %s."), l->id,
                             group_name(g), name);
-    core_warn(c, request, WEBCOVER_ENDED, group_name(g), "%s", text);
+    task_warn_on_success(c, request, WEBCOVER_ENDED, group_name(g), text);
     free(text);
 }
 

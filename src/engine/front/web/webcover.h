@@ -84,8 +84,8 @@ void webcover_withdrawn(struct core *c, const char *group, const char *hash,
                         const char *by);
 /* The command `request` is about to remove or forget the copy `row`. If that is
  * the item's last copy here, its links stop giving it, and the command gets a
- * warning for each. With `can_undo` they keep its pin for a while, so that
- * withdrawals and new versions still apply to it. */
+ * warning for each if it succeeds. With `can_undo` they keep its pin for a
+ * while, so that withdrawals and new versions still apply to it. */
 void webcover_removing(struct core *c, const struct index_row *row,
                        bool can_undo, uint64_t request);
 /* The removal of `row` has failed or was undone, so its links give it again. */
