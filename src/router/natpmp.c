@@ -12,9 +12,9 @@
 #include "util/fd.h"
 
 enum {
-    NATPMP_FIRST_MS = 250, /* doubled with each try (RFC 6886, 3.1) */
-    NATPMP_FIND_TRIES = 2, /* many routers never answer, and UPnP waits */
-    NATPMP_PATIENT_TRIES = 3,
+    NATPMP_FIRST_MS = 250,    /* doubled with each try (RFC 6886, 3.1) */
+    NATPMP_FIND_TRIES = 2,    /* many routers never answer, and UPnP waits */
+    NATPMP_PATIENT_TRIES = 5, /* almost 8 s, for a router that is busy */
     NATPMP_TRIES = 4,
 };
 

@@ -232,6 +232,16 @@ def mute(home):
           'no question by UPnP waits for another one to stay unanswered')
 
 
+def stalls(home):
+    """A router that is busy for six seconds still gets into the first invitation."""
+    daemon = home.router.open_ports(home.lab.dir).process
+    one = home.computer()
+    one.do('host')
+    daemon.send_signal(signal.SIGSTOP)
+    threading.Timer(6, daemon.send_signal, [signal.SIGCONT]).start()
+    check(home.router.address in one.do('host start')['line'], 'a slow router is waited for')
+
+
 def first(home):
     """The first share is made while the router is asked, however long that takes."""
     home.router.open_ports(home.lab.dir, pmp='no')
@@ -351,7 +361,7 @@ def main():
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
                    gives_up=gives_up, off=off, switch=switch, trial=trial, silent=silent, mute=mute,
                    e729=conflict, e501=conflict, nonce=nonce, first=first,
-                   encrypted=encrypted, update=update)
+                   encrypted=encrypted, update=update, stalls=stalls)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):
             home = Home(net, lab, name)
