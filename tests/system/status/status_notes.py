@@ -280,8 +280,13 @@ def vanished_watch(lab: Lab, anna: Client, bob: Client) -> None:
     wait_count(3)
     write(album + '/.hidden', range(1), 4)
     wait_count(4)
+    os.mkdir(album + '/empty')
+    for directory in album, album + '/.hidden':  # revert leaves these files alone
+        Path(directory, '.p2pignore').write_text('*.raw\n')
     restart(anna)
     anna.do(wait_count(4)['command'])
+    for directory in album, album + '/.hidden':
+        os.unlink(directory + '/.p2pignore')
     check(tree(album) == good and len(anna.do('trash')) == 4, 'so many go to the trash')
 
 

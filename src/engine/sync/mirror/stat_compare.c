@@ -4,6 +4,7 @@
 #include "engine/sync/mirror/stat_compare.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "engine/local/disk/beneath.h"
@@ -21,6 +22,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 
 void stat_compare_add_row(struct rows *rows, enum change_source source,
                           enum change_kind kind, const char *path,
@@ -130,6 +132,8 @@ static void compare_files(struct stat_compare_job *s,
                 has_moved ? r->manifest->files[source - 1].true_path : NULL,
                 f->stamp.size);
             (void)bitfield_set(met, source);
+            s->strays += strcmp(f->path, IGNORE_FILE) != 0 &&
+                         !rules_is_nested_file(f->path);
         }
     }
 }
@@ -145,6 +149,7 @@ static void compare_extras(struct stat_compare_job *s,
         (void)map_put_text(found, t->extras[i].path, &t->extras[i]);
         if (!t->extras[i].has_litter && !hash_reuse_has(c, t->extras[i].path)) {
             add(s, CHANGE_NEW, t->extras[i].path, NULL, 0);
+            s->strays += t->extras[i].target != NULL;
         }
     }
     for (size_t i = 0; i < r->manifest->extra_count; i++) {

@@ -23,6 +23,7 @@ struct stat_compare_job {
     void *arg;
     /* The result: the number of changes of each enum change_kind. */
     uint32_t counts[CHANGE_REMOVED + 1];
+    uint32_t strays; /* new or renamed entries that `revert --exact` trashes */
 };
 
 /* Scan the copy of `item` and add its changes to `s`. Returns 0, or a negative

@@ -32,7 +32,7 @@ static void scan(void *count)
                                  .downloads = n->downloads};
 
     if (item != NULL && stat_compare_run(&s, item, &(struct err){0}) == 0) {
-        n->files = s.counts[CHANGE_NEW] + s.counts[CHANGE_RENAMED];
+        n->files = s.strays;
     }
     hash_reuse_free(item);
 }
