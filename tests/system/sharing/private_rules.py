@@ -3,19 +3,23 @@
 """What stays private under share, a watch and serve. Arguments name the parts to run."""
 import os
 import shutil
+import subprocess
 import sys
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, run, skip_part, wait_for
 from ignorelib import MODES, Folder
 from placelib import fill, listed
 from publishlib import contents, version
 from shelllib import Shell, converse
 from statuslib import entries, restart, shell
 from turnlib import computers
+
+SAVE_S = 0.7  # how long a slow editor leaves its file empty
 
 
 def secrets(lab: Lab, anna: Client, bob: Client) -> None:
@@ -200,6 +204,41 @@ def slow_save(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a album/c album/d.xmp', 'the new ones apply afterwards')
 
 
+def linked_save(lab: Lab, anna: Client, bob: Client) -> None:
+    """The same for a .p2pignore that is a symbolic link."""
+    folder = Folder(anna, MODES[0], 'a b.raw', '*.raw')
+    target = (folder.top / '.p2pignore').rename(lab.path('patterns'))
+    (folder.top / '.p2pignore').symlink_to(target)
+    folder.expect('a', 'the first version')
+    with open(target, 'w'):
+        folder.expect('a', 'the last patterns apply while the target is open')
+    folder.expect('a b.raw', 'the empty file ends them afterwards')
+
+
+def remote_save(lab: Lab, anna: Client, bob: Client) -> None:
+    """The writer is on the server of a file system, so this side cannot see it."""
+    server, top = Path(lab.path('server')), Path(lab.path('top'))
+    server.mkdir()
+    top.mkdir()
+    if shutil.which('bindfs') is None or subprocess.call(
+            ['bindfs', '--no-allow-other', '-o', 'direct_io,attr_timeout=0', server, top]) != 0:
+        skip_part('this needs bindfs, and the right to mount')
+        return
+    try:
+        folder = Folder(anna, MODES[0], 'a b.raw', '*.raw')
+        folder.expect('a', 'the first version')
+        with ThreadPoolExecutor() as pool, open(server / '.p2pignore', 'w') as file:
+            share = pool.submit(anna.do, MODES[0] % top)
+            wait([share], timeout=SAVE_S)
+            file.write('*.raw\n')
+        check(share.result() and 'b.raw' not in folder.paths(), 'a scan during the save waits')
+        (server / '.p2pignore').write_text('')
+        folder.expect('a b.raw', 'a file that stays empty ends the patterns')
+    finally:
+        subprocess.run(['fusermount', '-uz', top] if os.geteuid() else ['umount', '-l', top],
+                       check=False)
+
+
 def never_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna, {'a': 'a', '.p2pignore': 'private\n'})
     first, text = version(anna, 'docs'), '\u0416/\r\n'.encode('cp1251')
@@ -375,7 +414,7 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
-                    backups_and_journals, published_bin, not_utf8, home)},
+                    backups_and_journals, published_bin, not_utf8, home, linked_save, remote_save)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]

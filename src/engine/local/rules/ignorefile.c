@@ -10,7 +10,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/open_writers.h"
+#include "util/clock.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -18,6 +21,11 @@
 #include "util/textfile.h"
 #include "wire/ignore.h"
 #include "wire/ignore_lines.h"
+
+enum {
+    SAVE_MS = 2000,     /* a save over a network may take this long */
+    CLOCK_SKEW_S = 900, /* a file server's clock may be this far behind */
+};
 
 int ignorefile_refuse_binary(const char *name, struct err *e)
 {
@@ -65,17 +73,51 @@ char *rules_read_patterns(const char *directory)
     return text;
 }
 
-/* The writer may have finished since `text` was read. */
+/* Returns OPEN_WRITERS_UNKNOWN also if another computer may be writing. */
+static enum open_writers_state find_writer(const char *path)
+{
+    char *real = realpath(path, NULL);
+    char *name = real != NULL ? strrchr(real, '/') + 1 : NULL;
+    char *parent = real != NULL ? mem_strndup(real, name - real) : NULL;
+    const int dir =
+        real != NULL ? open(parent, O_PATH | O_DIRECTORY | O_CLOEXEC) : -1;
+    enum open_writers_state state = OPEN_WRITERS_UNKNOWN;
+
+    if (dir >= 0) {
+        state = open_writers_find(dir, name);
+    }
+    if (state == OPEN_WRITERS_NONE && mounts_has_server(dir)) {
+        state = OPEN_WRITERS_UNKNOWN;
+    }
+    fd_close(dir);
+    free(parent);
+    free(real);
+    return state;
+}
+
+static bool is_recent(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) < 0 ||
+           status.st_ctime > clock_wall() - CLOCK_SKEW_S;
+}
+
+/* A writer that cannot be seen gets time to finish. One that has finished since
+ * `text` was read has changed it. */
 static bool is_unfinished(const char *directory, const char *text)
 {
-    const int dir = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    const bool has_writer =
-        open_writers_find(dir, IGNORE_FILE) == OPEN_WRITERS_EXISTS;
-    char *now = rules_read_patterns(directory);
-    const bool is = has_writer || !text_equal(now, text);
+    char *path = mem_join(directory, IGNORE_FILE), *now = NULL;
+    const enum open_writers_state writer = find_writer(path);
+    bool is = writer == OPEN_WRITERS_EXISTS;
 
+    if (writer == OPEN_WRITERS_UNKNOWN && is_recent(path)) {
+        is = !disk_sleep(SAVE_MS);
+    }
+    (void)ignorefile_read(path, &now, NULL);
+    is |= !text_equal(now, text);
     free(now);
-    fd_close(dir);
+    free(path);
     return is;
 }
 
