@@ -617,6 +617,19 @@ static bool is_nas_litter(const char *name)
            strcasecmp(name, "$RECYCLE.BIN") == 0;
 }
 
+const char *ignore_find_photo_bin(const char *name)
+{
+    static const char *const patterns[] = {".trashed-*", ".pending-*",
+                                           ".dtrash", ".trash"};
+
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
+        if (*name == '.' && name_matches(patterns[i], name)) {
+            return patterns[i];
+        }
+    }
+    return NULL;
+}
+
 bool ignore_is_litter(const char *name)
 {
     static const char *const patterns[] = {
@@ -626,11 +639,6 @@ bool ignore_is_litter(const char *name)
         "lost+found",
         ".Trash-*",
         ".Trashes",
-        /* The bins of Android and of photo programs. */
-        ".trashed-*",
-        ".pending-*",
-        ".dtrash",
-        ".trash",
         "~$*",
         ".~lock.*",
         ".*.sw[m-p]",
@@ -650,7 +658,8 @@ bool ignore_is_litter(const char *name)
     }
     /* Windows writes these in either case. */
     return strcasecmp(name, "Thumbs.db") == 0 ||
-           strcasecmp(name, "desktop.ini") == 0 || is_nas_litter(name);
+           strcasecmp(name, "desktop.ini") == 0 || is_nas_litter(name) ||
+           ignore_find_photo_bin(name) != NULL;
 }
 
 static bool is_sync_litter(const char *path)

@@ -83,6 +83,9 @@ char *ignore_line_for(const char *path);
 /* Whether `name` is that of a junk file, as file managers, editors or file
  * systems leave behind. */
 bool ignore_is_litter(const char *name);
+/* If it is the junk name of a bin of Android or of a photo program, returns the
+ * static pattern for such names; else NULL. */
+const char *ignore_find_photo_bin(const char *name);
 
 /* Whether a relative path ends in a junk name, or in the trash or marker
  * directory of another sync program. ignore_is_litter() omits the latter, so

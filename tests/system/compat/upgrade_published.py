@@ -94,6 +94,9 @@ class Story:
         self.alice.start()
         wait_for(lambda: any(row['cause'] == 'still_published' for row in self.alice.do('status')),
                  'status to name what is private now')
+        wait_for(lambda: {row['name'] for row in self.alice.do('status')
+                          if "'.trashed-*'" in row['message']} == {'shared', 'watched'},
+                 'status to give the line for the photo bins')
         self.run_commands()
         self.alice.do('share %s/draft club' % self.tops[0])
         check(self.versions() == versions, 'the first start and `share` make no version')
@@ -103,9 +106,11 @@ class Story:
         for top in self.tops:
             fill(str(top), dict.fromkeys(['italy/taxes/return.pdf', 'web/index.html'], 40))
             (top / 'italy').rename(top / 'spain')
-        sizes = {path.replace('/italy/', '/spain/'): size for path, size in sizes.items()}
+            (top / 'deploy/id_ed25519').rename(top / 'deploy/old_key')
+        sizes = {path.replace('/italy/', '/spain/').replace('id_ed25519', 'old_key'): size
+                 for path, size in sizes.items()}
         sizes.update(self.publish('spain/e.jpg'))
-        wait_for(lambda: published(self.bob).keys() == sizes.keys(), 'only the rename to arrive')
+        wait_for(lambda: published(self.bob).keys() == sizes.keys(), 'only the renames to arrive')
         self.expect(sizes, 'what 0.10 held back stays private after an edit and a move')
 
         for top in self.tops:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A private key is a secret under any name, in every way to publish. Arguments name the parts."""
 import re
+import shutil
 import sys
 from collections.abc import Callable
 from functools import partial
@@ -57,10 +58,14 @@ class Folder:
             do_despite_loss(self.client, self.mode % self.top)
         wait_for(is_published, '%s: %s' % (self.mode, what))
 
-    def advice(self) -> list[str]:
-        """The lines that withdraw and include the one file that is still published."""
+    def problem(self) -> str:
+        """What status says about the one file that is still published."""
         entry, = wait_for(lambda: entries(self.client, 'unpublished', 'still_published'), 'status')
-        return re.findall("'([^']+)'", entry['message'])
+        return entry['message']
+
+    def advice(self) -> list[str]:
+        """The lines that withdraw and include that file."""
+        return re.findall("'([^']+)'", self.problem())
 
     def wait_fails(self, path: str) -> str:
         item = 'step1' if self.mode == SERVE else 'top'
@@ -88,15 +93,38 @@ def new_keys(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     write(folder.top / '.p2pignore', '')
     folder.expect(public, 'an included key stays published without its line')
     check(folder.advice()[0] == '/test/both.pem', 'and status names it')
+    check('Change those keys' in folder.problem(), 'as one that members may have')
+
+
+def renamed(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    def expect(path: str, what: str) -> None:
+        folder.expect({'a': 'a', path: KEY}, what)
+        wait_for(lambda: ['/' + path in entry['message'] for entry in entries(
+            anna, 'unpublished', 'still_published')] == [True], 'status to name ' + path)
+
+    other = KEY.replace('AAAA', 'BBBB')
+    folder = Folder(anna, mode, {'a': 'a', 'tests/a.key': KEY, 'tests/b.key': other,
+                                 'copy': KEY, '.p2pignore': '!/tests/a.key\n'})
+    folder.expect({'a': 'a', 'tests/a.key': KEY}, 'a line includes one key')
+    (folder.top / 'copy').unlink()
+    (folder.top / 'tests').rename(folder.top / 'test')
+    expect('test/a.key', 'it moves with its directory')
+    (folder.top / 'test/a.key').rename(folder.top / 'c.key')
+    expect('c.key', 'and can be renamed')
+    write(folder.top / '.p2pignore', folder.advice()[0] + '\n')
+    folder.expect({'a': 'a'}, 'the advised line withdraws it')
+    write(folder.top / '.p2pignore', '')
+    folder.expect({'a': 'a'}, 'then it is a secret like any other')
 
 
 def overwritten(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
-    folder = Folder(anna, mode, {'a': 'public', 'b': 'public'})
-    folder.expect({'a': 'public', 'b': 'public'}, 'the first version')
+    folder = Folder(anna, mode, {'a': '', 'b': 'public'})
+    folder.expect({'a': '', 'b': 'public'}, 'the first version')
     write(folder.top / 'a', KEY)
     if mode == SHARE:
         check('private now' in folder.wait_fails('/a'), 'wait does not advise just to share')
-    folder.expect({'a': 'public', 'b': 'public'}, 'the published content stays')
+    folder.expect({'a': '', 'b': 'public'}, 'the published content stays')
+    check('Change those keys' not in folder.problem(), 'nobody has that key')
     folder.wait_fails('/a')
     write(folder.top / '.p2pignore', folder.advice()[0] + '\n')
     folder.expect({'b': 'public'}, 'the first line withdraws it')
@@ -106,6 +134,7 @@ def overwritten(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect({'b': 'public'}, 'the same while the engine was off')
     restart(anna)
     folder.expect({'b': 'public'}, 'and after another start')
+    check('Change those keys' not in folder.problem(), 'nor this one')
     write(folder.top / '.p2pignore', '/a\n%s\n' % folder.advice()[1])
     folder.expect({'b': KEY}, 'the second line publishes it')
     wait_for(lambda: not entries(anna, 'unpublished'), 'the problem to end')
@@ -130,8 +159,8 @@ def reused_hashes(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('create_group other')
     row, = anna.do('share %s other' % folder.top)
     check(causes(row) == {'test/id': 'secret'}, 'not in another group')
-    (folder.top / 'test').rename(folder.top / 'deploy')
-    folder.expect({'a': 'a'}, 'nor under another path')
+    shutil.copytree(folder.top / 'test', folder.top / 'deploy')
+    folder.expect({'a': 'a', 'test/id': KEY}, 'nor in a copy of its directory')
 
 
 def single_file(lab: Lab, anna: Client, bob: Client) -> None:
@@ -221,7 +250,8 @@ def revert(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
-    **{part.__name__: [partial(part, mode) for mode in MODES] for part in (new_keys, overwritten)},
+    **{part.__name__: [partial(part, mode) for mode in MODES]
+       for part in (new_keys, overwritten, renamed)},
     **{part.__name__: [part]
        for part in (same_version, reused_hashes, single_file, named, read_once, additions, guest,
                     revert)}}

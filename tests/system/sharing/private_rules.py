@@ -67,6 +67,19 @@ def published_bin(lab: Lab, anna: Client, bob: Client) -> None:
     (folder.top / '.p2pignore').write_text('')
     folder.add('.dtrash/files/c')
     folder.expect('a .dtrash/files/b', 'nothing is withdrawn from it, and nothing added')
+    folder.ignore(folder.advice('still_published')[0])
+    folder.expect('a', 'status gives the line that withdraws it')
+    folder.expect_no_advice('still_published')
+
+
+def moved_secrets(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b app/.env app/.aws/key', '!/app/.env\n!/app/.aws/')
+    folder.expect('a b app/.env app/.aws/key', 'lines include two secrets')
+    folder.move('app', 'web')
+    folder.move('b', '.netrc')
+    folder.add('web/.aws/new')
+    folder.expect('a web/.env web/.aws/key', 'they move with their directory, and no others')
+    folder.advice('still_published')
 
 
 def new_patterns(lab: Lab, anna: Client, bob: Client) -> None:
@@ -92,6 +105,8 @@ def not_utf8(lab: Lab, anna: Client, bob: Client) -> None:
     folder.move('new', new)
     check(share() == {'%E4%EE%EC': 'still_published', '%F1%E0%E4': 'not_utf8'}
           and len(folder.paths()) == 3, 'nothing is published or withdrawn')
+    entry, = entries(anna, 'unpublished', 'still_published')
+    check('not UTF-8' in entry['message'] and 'ignored' not in entry['message'], 'status says why')
     folder.move(new, 'огород')
     folder.ignore(folder.advice('still_published')[0])
     folder.expect('abc мир огород/diary', 'the advice affects no other name')
@@ -425,7 +440,7 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
        for part in (secrets, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
                     backups_and_journals, published_bin, not_utf8, home, linked_save, remote_save,
-                    new_patterns)},
+                    new_patterns, moved_secrets)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]

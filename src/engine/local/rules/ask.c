@@ -237,7 +237,7 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
 
 bool rules_need_previous(const struct rules *r)
 {
-    bool needs = r->needs_previous;
+    bool needs = r->needs_previous || secrets_need_previous(r);
     size_t cursor = 0;
     char *path = NULL;
 
@@ -299,6 +299,10 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
                               x->name, HASH_TOUCHED) != OWNER_USER;
     cause = decide(r, x->path, &f);
+    if (cause == LEFTOUT_SECRET && secrets_has_moved(r, x->path)) {
+        findings_add(r, x->path, LEFTOUT_STILL_PUBLISHED, &m);
+        return LEFTOUT_NONE;
+    }
     if (cause == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
         x->status.st_size <= RULES_KEY_FILE_MAX &&
         key_files_match(r, x->path)) {
@@ -312,6 +316,9 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
              d != NULL; d = d->parent) {
             d->may_spare = true;
         }
+    }
+    if (f.is_junk && cause == LEFTOUT_NONE) {
+        findings_add_junk(r, x->path);
     }
     findings_add(r, x->path, cause, &m);
     return cause;
@@ -365,7 +372,11 @@ enum leftout_cause rules_ask_key(struct rules *r, const char *path)
                             .is_required = is_required(r, path)};
     const enum leftout_cause cause = decide(r, path, &f);
 
-    key_files_add(r, path);
+    if (cause == LEFTOUT_SECRET && key_files_accept_move(r, path)) {
+        findings_add(r, path, LEFTOUT_STILL_PUBLISHED, &m);
+        return LEFTOUT_NONE;
+    }
+    key_files_add(r, path, !m.is_secret);
     findings_add(r, path, cause, &m);
     return cause;
 }

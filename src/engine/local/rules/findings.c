@@ -12,7 +12,10 @@
 #include <unistd.h>
 
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/key_files.h"
 #include "engine/local/rules/oldlines.h"
+#include "engine/local/rules/plain.h"
+#include "engine/local/rules/published_content.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/state.h"
 #include "util/intl.h"
@@ -63,9 +66,10 @@ static enum finding_kind kind_of(const char *key)
 
 /* The parts of a message about an entry; all printable. */
 struct finding_words {
-    char *path; /* absolute */
-    char *file; /* the .p2pignore to edit */
-    char *line; /* the pattern in it that matches exactly this entry */
+    char *path;          /* absolute */
+    char *file;          /* the .p2pignore to edit */
+    char *line;          /* the pattern in it that matches exactly this entry */
+    bool may_be_exposed; /* if it is a secret, members may have that */
 };
 
 static char *printable_path(const struct rules *r, const char *path)
@@ -83,7 +87,9 @@ static struct finding_words words_of(const struct rules *r, const char *path,
     char *directory = printable_path(r, by->path);
     const struct finding_words w = {printable_path(r, path),
                                     mem_join(directory, IGNORE_FILE),
-                                    ignore_line_for(path + by->prefix)};
+                                    ignore_line_for(path + by->prefix),
+                                    !key_files_is_withheld(r, path) &&
+                                        !published_content_is_empty(r, path)};
 
     free(directory);
     return w;
@@ -108,6 +114,42 @@ static char *describe_moved(const struct finding_words *w,
     return text;
 }
 
+static char *describe_still_published(const struct finding_words *w,
+                                      const struct rules_match *m)
+{
+    const bool is_not_utf8 = m->is_uncertain && !m->is_listed;
+
+    if (m->bin != NULL) {
+        return mem_printf(
+            _("%s belongs to the bin of a photo program, but was published "
+              "before. In %s, the line '%s' withdraws such files, and '!%s' "
+              "keeps publishing them; add one, and share again."),
+            w->path, w->file, m->bin, m->bin);
+    }
+    if (m->is_secret && w->may_be_exposed) {
+        return mem_printf(
+            _("%s was published before, and may hold keys or passwords. "
+              "Change those keys and passwords. It stays published, "
+              "without its changes. In %s, the line '%s' withdraws it, and "
+              "'!%s' publishes its changes; add one, and share again."),
+            w->path, w->file, w->line, w->line);
+    }
+    if (m->is_secret || is_not_utf8) {
+        return mem_printf(
+            _("%s is private now (%s). It stays published, without its "
+              "changes. In %s, the line '%s' withdraws it, and '!%s' publishes "
+              "its changes; add one, and share again."),
+            w->path,
+            leftout_reason(m->is_secret ? LEFTOUT_SECRET : LEFTOUT_NOT_UTF8),
+            w->file, w->line, w->line);
+    }
+    return mem_printf(
+        _("%s is ignored, but was published before. It stays published, "
+          "without its changes. In %s, the line '%s' withdraws it, and '!%s' "
+          "publishes its changes; add one, and share again."),
+        w->path, w->file, w->line, w->line);
+}
+
 static char *describe(enum finding_kind kind, const struct finding_words *w,
                       const struct rules_match *m)
 {
@@ -116,20 +158,7 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
         return mem_printf(_("Nothing in %s is published or withdrawn: %s"),
                           w->path, m->by->problem);
     case FINDING_STILL_PUBLISHED:
-        if (m->is_secret) {
-            return mem_printf(
-                _("%s was published before, and may hold keys or passwords. "
-                  "Change those keys and passwords. It stays published, "
-                  "without its changes. In %s, the line '%s' withdraws it, and "
-                  "'!%s' publishes its changes; add one, and share again."),
-                w->path, w->file, w->line, w->line);
-        }
-        return mem_printf(
-            _("%s is ignored, but was published before. It stays published, "
-              "without "
-              "its changes. In %s, the line '%s' withdraws it, and '!%s' "
-              "publishes its changes; add one, and share again."),
-            w->path, w->file, w->line, w->line);
+        return describe_still_published(w, m);
     case FINDING_REPLACED_BY_LINK:
         return mem_printf(_("%s is now a link out of the folder. Its files "
                             "stay published, but this "
@@ -240,6 +269,17 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
                m->by->is_remembered) {
         add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);
+    }
+}
+
+/* Releases up to 0.10 published deleted photos like other files. */
+void findings_add_junk(struct rules *r, const char *path)
+{
+    const char *bin = ignore_find_photo_bin(plain_last_name(path));
+
+    if (bin != NULL && state_is_published(r, path)) {
+        add(r, FINDING_STILL_PUBLISHED, path, strlen(path),
+            &(struct rules_match){.bin = bin});
     }
 }
 

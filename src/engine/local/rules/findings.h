@@ -9,5 +9,7 @@
 /* Note what the user should know about a verdict. */
 void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
                   const struct rules_match *m);
+/* The same for an entry that is published although it is junk. */
+void findings_add_junk(struct rules *r, const char *path);
 
 #endif /* P2P_ENGINE_RULES_FINDINGS_H */

@@ -4,15 +4,23 @@
 #include "engine/local/rules/key_files.h"
 
 #include <stdlib.h>
+#include <sys/stat.h>
 
+#include "engine/local/disk/beneath.h"
 #include "engine/local/index/metarow.h"
+#include "engine/local/rules/published_content.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/state.h"
+#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
 
-/* The rest of a key is a path, or CHECKED. The value is empty. */
+/* The rest of a key is a path, or CHECKED. The value is WITHHELD, the Merkle
+ * root of a published key that has moved there, or empty. */
 #define KEY_FILE_PREFIX "key file %s\n%s//" /* group, top */
+#define WITHHELD "withheld" /* no key has been published at this path */
 /* This row exists once a whole scan has checked the published files. Releases
  * up to 0.10 published keys like other files. */
 #define CHECKED "/"
@@ -35,10 +43,57 @@ bool key_files_has(const struct rules *r, const char *path)
     return map_get_text(r->keys.values, path) != NULL;
 }
 
-void key_files_add(struct rules *r, const char *path)
+bool key_files_is_withheld(const struct rules *r, const char *path)
 {
-    (void)rules_rows_set(&r->keys, path, "");
-    free(map_put_text(r->keys.values, path, mem_strdup("")));
+    return text_equal(map_get_text(r->keys.values, path), WITHHELD);
+}
+
+static void set_row(struct rules *r, const char *path, const char *value)
+{
+    (void)rules_rows_set(&r->keys, path, value);
+    free(map_put_text(r->keys.values, path, mem_strdup(value)));
+}
+
+void key_files_add(struct rules *r, const char *path, bool is_included)
+{
+    if (is_included) {
+        set_row(r, path, "");
+    } else if (!key_files_has(r, path)) {
+        const bool may_be_published =
+            !r->has_checked_keys && state_is_published(r, path);
+
+        set_row(r, path, may_be_published ? "" : WITHHELD);
+    }
+}
+
+/* A copy that was withheld does not take the place of a deleted key. */
+bool key_files_accept_move(struct rules *r, const char *path)
+{
+    uint8_t root[MANIFEST_HASH];
+    char hex[2 * MANIFEST_HASH + 1];
+
+    if (key_files_is_withheld(r, path) ||
+        !published_content_has_moved(r, path, root)) {
+        return false;
+    }
+    hex_encode(root, sizeof root, hex);
+    set_row(r, path, hex);
+    return true;
+}
+
+bool rules_have_moved_key(struct profiledb *db, const char *group,
+                          const char *top, const char *path,
+                          const uint8_t root[32])
+{
+    char *value =
+        metarow_get(db, mem_printf(KEY_FILE_PREFIX "%s", group, top, path));
+    char hex[2 * MANIFEST_HASH + 1];
+    bool has;
+
+    hex_encode(root, MANIFEST_HASH, hex);
+    has = text_equal(value, hex);
+    free(value);
+    return has;
 }
 
 static bool has_any(const struct rules *r)
@@ -72,6 +127,17 @@ bool key_files_match(const struct rules *r, const char *path)
     return must_read(r, path) && rules_holds_key(r->fd, path);
 }
 
+/* A published key that is missing may turn up under another path. */
+static bool has_ended(const struct rules *r, const char *path)
+{
+    struct stat status;
+
+    if (beneath_stat(r->fd, path, &status) < 0) {
+        return !state_is_published(r, path);
+    }
+    return !rules_holds_key(r->fd, path);
+}
+
 void rules_store_key_check(struct rules *r)
 {
     size_t cursor = 0;
@@ -80,7 +146,7 @@ void rules_store_key_check(struct rules *r)
     /* Forget former keys, unless the walk has met files that it cannot read. */
     while (!r->has_gaps &&
            rules_rows_next(r->keys.values, &cursor, &path) != NULL) {
-        if (*path != '/' && !rules_holds_key(r->fd, path)) {
+        if (*path != '/' && has_ended(r, path)) {
             (void)rules_rows_set(&r->keys, path, NULL);
         }
     }

@@ -11,11 +11,11 @@
 
 #include <stdbool.h>
 
+#include "engine/local/index/indexrow.h"
 #include "msgq/leftout.h"
 #include "util/err.h"
 
 struct buf;
-struct index_row;
 struct item_record;
 struct manifest;
 struct map;
@@ -104,6 +104,13 @@ enum rules_hidden {
     HIDDEN_NONE,  /* as in a served directory */
 };
 
+/* The item of a served file. */
+struct rules_served {
+    struct index_key key;
+    uint64_t size;
+    char path[];
+};
+
 /* All pointers are borrowed until rules_free(), and may be NULL. */
 struct rules_setup {
     struct profiledb *db;  /* for kept files and remembered patterns */
@@ -132,6 +139,11 @@ struct rules_setup {
     bool detects_edits;
     const struct map *required; /* set of paths, for `is_required` */
     bool (*is_published)(void *arg, const char *path);
+    /* The published content is that of `previous`, unless one of these is set:
+     * the version that a share builds on, which it loads after its first walk;
+     * and a served directory's items, path -> struct rules_served. */
+    const struct manifest *(*get_base)(void *arg);
+    const struct map *served;
     /* Whether an entry was published in a directory that has since been
      * renamed. */
     bool (*has_moved)(void *arg, const char *path);
@@ -169,6 +181,11 @@ enum leftout_cause rules_ask_outward(struct rules *r, const char *path);
 enum leftout_cause rules_ask_key(struct rules *r, const char *path);
 /* Whether the published file at `path` was a key, or has never been checked. */
 bool rules_may_have_published_key(const struct rules *r, const char *path);
+/* Whether the last scan of `top` has accepted the key at `path`, with this
+ * Merkle root, since it was published under another path. Any thread. */
+bool rules_have_moved_key(struct profiledb *db, const char *group,
+                          const char *top, const char *path,
+                          const uint8_t root[32]);
 /* The verdict on a file that need not exist, and on the directories above
  * it. */
 enum leftout_cause rules_ask_path(struct rules *r, const char *path);

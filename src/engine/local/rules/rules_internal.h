@@ -18,6 +18,7 @@ struct rules_match {
     enum rules_privacy ignored;
     bool is_secret, is_moved;
     bool is_in_junk;   /* it is, or lies in, a junk directory */
+    const char *bin;   /* for advice: the pattern of its photo bin */
     bool is_listed;    /* by a line of a .p2pignore that is still there */
     bool is_uncertain; /* see struct ignore_hit */
     /* For advice: the directory whose .p2pignore matched, and the length of the
@@ -103,6 +104,7 @@ struct rules {
     size_t nested_bytes;
     struct rules_rows keys; /* key_files.c */
     bool has_checked_keys;
+    struct map *secrets; /* set of those that a provisional walk has left out */
     struct map *nested, *nested_names; /* lastnested.c; loaded on demand */
     struct map *new_files;             /* the same; path -> absolute path */
     struct rules_rows old;             /* oldlines.c */

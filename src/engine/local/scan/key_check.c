@@ -68,9 +68,10 @@ int key_check_folder(const struct key_check *k, struct tree *t, struct err *e)
         }
         cause = rules_ask_key(t->rules, f->path);
         /* Without a base, spared_check() compares it with what is published. */
-        if (cause == LEFTOUT_STILL_PUBLISHED && k->base == NULL) {
+        if (cause == LEFTOUT_NONE ||
+            (cause == LEFTOUT_STILL_PUBLISHED && k->base == NULL)) {
             rules_report(t->rules, &t->left_out);
-        } else if (cause != LEFTOUT_NONE) {
+        } else {
             (void)tree_fail(t, i, cause, 0, e);
             add_directory_of(t, f->path);
             count++;
@@ -135,6 +136,20 @@ static int check_overwritten(const struct key_check *k, const struct tree *t,
     return rv;
 }
 
+static int check_served(const struct key_check *k, const struct tree *t,
+                        const unsigned char root[32], struct err *e)
+{
+    const char *path = t->path + strlen(k->served);
+
+    if (!t->files[0].is_key ||
+        rules_have_moved_key(k->db, k->group, k->served,
+                             path + strspn(path, "/"), root) ||
+        is_included(k->db, k->group, k->served, t)) {
+        return 0;
+    }
+    return refuse(t, k->served, P2P_EVERIFY, e);
+}
+
 int key_check_file(const struct key_check *k, const struct tree *t,
                    const unsigned char root[32], struct err *e)
 {
@@ -148,9 +163,7 @@ int key_check_file(const struct key_check *k, const struct tree *t,
         return 0;
     }
     if (k->served != NULL) {
-        return f->is_key && !is_included(k->db, k->group, k->served, t)
-                   ? refuse(t, k->served, P2P_EVERIFY, e)
-                   : 0;
+        return check_served(k, t, root, e);
     }
     is_key = f->source == 0 ? f->is_key : rules_holds_key(t->dir, f->path);
     if (is_key && is_changed && check_overwritten(k, t, e) < 0) {

@@ -255,6 +255,13 @@ static bool has_moved(void *arg, const char *path)
     return has_base(s) && hash_reuse_has_moved(s->known, s->path, path);
 }
 
+static const struct manifest *get_base(void *arg)
+{
+    const struct share *s = arg;
+
+    return has_base(s) ? s->known->record->manifest : NULL;
+}
+
 /* Hashing looks for private keys, so that no file is opened twice. */
 static bool must_read(void *arg, const char *path)
 {
@@ -281,6 +288,7 @@ static struct rules_setup choose_rules(struct share *s)
         .downloads = s->downloads,
         .detects_edits = true,
         .is_published = is_published,
+        .get_base = get_base,
         .must_read = must_read,
         .has_moved = has_moved,
         .arg = s};

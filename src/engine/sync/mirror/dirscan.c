@@ -320,6 +320,7 @@ static int load_rules(struct dir_walk *w)
                               .keeps_kept = r->keeps_litter || !is_served,
                               .hidden = is_served ? HIDDEN_NONE : HIDDEN_ALL,
                               .is_published = is_published,
+                              .served = r->served,
                               .arg = w});
     if (is_served && r->db != NULL) {
         rules_set_place(r->db, RULES_SERVED, r->top, r->top);

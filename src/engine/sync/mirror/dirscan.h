@@ -57,6 +57,7 @@ struct dirscan_request {
     bool is_new; /* it may be a copy of a directory with patterns */
     bool keeps_litter;
     struct map *published; /* a set of paths; or NULL */
+    struct map *served;    /* as in struct rules_setup */
     bool only_directories; /* hidden ones too */
     bool is_flat;          /* only the top itself */
     /* A descriptor of dirwatch.c, or -1. Each directory is watched before it is

@@ -210,48 +210,59 @@ static void on_trim(void *arg)
 #endif
 }
 
+static void collect_row(const struct mirror *s, const struct index_row *row,
+                        struct dirscan_request *out)
+{
+    char path[PATH_MAX];
+
+    if (mirror_work_path(s, row, path)) {
+        struct rules_served *f = mem_alloc(sizeof *f + strlen(path) + 1);
+
+        f->key = row->key;
+        f->size = row->size;
+        memcpy(f->path, path, strlen(path) + 1);
+        free(map_put_text(out->served, path, f));
+        tree_collect_path(out->published, path);
+    }
+}
+
 /* Events come only from directories that a scan has accepted, so those above
  * `path` count as published. */
-static void collect_if_published(struct mirror *s, struct map *set,
-                                 const char *path)
+static void collect_if_published(struct mirror *s, const char *path,
+                                 struct dirscan_request *out)
 {
     char *directory = mem_join(s->directory, path),
          *name = strrchr(directory, '/');
     const struct index_row *row = NULL;
-    char own[PATH_MAX];
 
     *name++ = '\0';
-    tree_collect_directories(set, path);
+    tree_collect_directories(out->published, path);
     while ((row = index_at(s->core->index, directory, name, row)) != NULL) {
-        if (mirror_work_path(s, row, own)) {
-            tree_collect_path(set, own);
-        }
+        collect_row(s, row, out);
     }
     free(directory);
 }
 
-static struct map *list_published(void *arg, const struct map *files)
+static void list_published(void *arg, const struct map *files,
+                           struct dirscan_request *out)
 {
     struct mirror *s = arg;
-    struct map *set = map_new();
     const struct index_row *row;
-    char path[PATH_MAX];
     size_t cursor = 0, size;
     const void *key;
 
+    out->published = map_new();
+    out->served = map_new();
     while (files != NULL && map_next(files, &cursor, &key, &size) != NULL) {
         char *file = mem_strndup(key, size);
 
-        collect_if_published(s, set, file);
+        collect_if_published(s, file, out);
         free(file);
     }
     while (files == NULL &&
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
-        if (mirror_work_path(s, row, path)) {
-            tree_collect_path(set, path);
-        }
+        collect_row(s, row, out);
     }
-    return set;
 }
 
 static void turn_on(struct mirror *s)

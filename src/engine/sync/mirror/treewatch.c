@@ -426,6 +426,7 @@ static void scan_free(void *arg)
     fd_close(n->request.notify);
     map_free(n->request.paths, NULL);
     map_free(n->request.published, NULL);
+    map_free(n->request.served, free);
     map_free(n->closed, NULL);
     dirscan_close(&n->found);
     free(n->group);
@@ -631,8 +632,9 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
         .is_flat = w->setup.is_flat,
     };
     if (w->setup.list_published != NULL) {
-        n->request.published = w->setup.list_published(
-            w->setup.arg, w->has_directories ? NULL : n->request.paths);
+        w->setup.list_published(w->setup.arg,
+                                w->has_directories ? NULL : n->request.paths,
+                                &n->request);
     }
     if (w->needs_all) {
         map_free(w->paths, NULL);

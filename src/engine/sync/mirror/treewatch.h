@@ -16,9 +16,11 @@
 #include <stdint.h>
 
 struct dirscan;
+struct dirscan_request;
 struct disk_port;
 struct err;
 struct loop;
+struct map;
 struct profiledb;
 struct treewatch;
 struct treewatch_hub;
@@ -59,10 +61,10 @@ struct treewatch_setup {
      * made. May be NULL. */
     void (*on_directory)(void *arg, const char *path, bool is_renamed);
     bool is_flat;
-    /* Returns a new set for `published` in struct dirscan_request, which the
-     * scan frees. If `files` is not NULL, the scan is only of that set of
-     * files. May be NULL. */
-    struct map *(*list_published)(void *arg, const struct map *files);
+    /* Sets `published` and `served` in `out`, which the scan frees. If `files`
+     * is not NULL, the scan is only of that set of files. May be NULL. */
+    void (*list_published)(void *arg, const struct map *files,
+                           struct dirscan_request *out);
     struct profiledb *db; /* as in struct dirscan_request */
     const char *group;    /* likewise; borrowed */
     bool is_new;          /* likewise */
