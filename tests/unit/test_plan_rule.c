@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "engine/sync/local_copies/plan_merge.h"
 #include "engine/sync/local_copies/plan_result.h"
 #include "engine/sync/local_copies/plan_rule.h"
 
@@ -269,12 +270,48 @@ static void plan_result_table(void **state)
     }
 }
 
+static void plan_merge_table(void **state)
+{
+    const struct source_traits *get = request_source_traits(SOURCE_GET);
+    const struct source_traits *rule = request_source_traits(SOURCE_RULE);
+    const struct {
+        struct merge_facts facts;
+        struct merge_plan plan;
+    } cases[] = {
+        {{.earlier = {get}},
+         {true, true, MERGE_ADD_SELECTION, .supersedes = true}},
+        {{.earlier = {rule}},
+         {false, true, MERGE_ADD_SELECTION, .supersedes = true}},
+        {{.earlier = {get, .has_command = true}},
+         {true, true, MERGE_ADD_SELECTION, .supersedes = false}},
+        {{.earlier = {get, .has_failed = true}},
+         {false, true, MERGE_DROP_SELECTION, .supersedes = true}},
+        {{.later.names_path = true, .earlier = {get}},
+         {.tells_new_path = true, .supersedes = true}},
+        {{.later = {.has_only = true, .is_interactive = true},
+          .earlier = {get, .awaits_space = true}},
+         {true, true, MERGE_REPLACE_SELECTION, .supersedes = true}},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct merge_plan plan = plan_merge(&cases[i].facts);
+
+        assert_int_equal(plan.takes_path, cases[i].plan.takes_path);
+        assert_int_equal(plan.takes_keep, cases[i].plan.takes_keep);
+        assert_int_equal(plan.selection, cases[i].plan.selection);
+        assert_int_equal(plan.tells_new_path, cases[i].plan.tells_new_path);
+        assert_int_equal(plan.supersedes, cases[i].plan.supersedes);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(plan_rule_stored), cmocka_unit_test(plan_rule_job),
         cmocka_unit_test(plan_rule_comes_to_rest),
-        cmocka_unit_test(plan_result_table)};
+        cmocka_unit_test(plan_result_table),
+        cmocka_unit_test(plan_merge_table)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

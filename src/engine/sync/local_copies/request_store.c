@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/group_parts.h"
 #include "engine/local/index/dbrow.h"
@@ -15,23 +14,20 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/selection/selection.h"
-#include "engine/local/selection/selection_internal.h"
 #include "engine/sync/local_copies/copy_request.h"
 #include "engine/sync/local_copies/item_facts.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/plan_target.h"
+#include "engine/sync/local_copies/request_merge.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_record.h"
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/obstacle/obstacle.h"
-#include "msgq/event.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "trust/roster.h"
 #include "util/err.h"
 #include "util/hex.h"
-#include "util/intl.h"
 #include "util/mem.h"
 
 static struct profiledb *db_of(const struct local_copies *all)
@@ -184,127 +180,46 @@ void request_store_drop(struct open_request *o)
     request_queue_free(o);
 }
 
-struct open_request *request_store_twin(const struct open_request *o)
+struct open_request *request_store_find_earlier(const struct open_request *o)
 {
     const struct index_row row = row_of(o);
-    struct open_request *twin = NULL;
+    struct open_request *other = NULL;
 
     do {
-        twin = request_store_next(o->all, o->hash, twin);
-    } while (twin == o ||
-             (twin != NULL && (row.role == INDEX_FURTHER ||
-                               row_of(twin).role == INDEX_FURTHER)));
-    return twin != NULL ? twin : find_at(o, &row.key);
+        other = request_store_next(o->all, o->hash, other);
+    } while (other == o ||
+             (other != NULL && (row.role == INDEX_FURTHER ||
+                                row_of(other).role == INDEX_FURTHER)));
+    return other != NULL ? other : find_at(o, &row.key);
 }
 
 void request_store_inherit_place(struct open_request *o)
 {
-    const struct open_request *twin = request_store_twin(o);
+    const struct open_request *earlier = request_store_find_earlier(o);
 
-    if (twin != NULL && twin->wait.cause != OBSTACLE_FAILED &&
-        o->target == TARGET_ANYWHERE && twin->traits->survives_restart) {
-        request_queue_set_destination(o, twin->destination->directory,
-                                      twin->file_name);
-        o->target = twin->target;
-        if (twin->anew_directory == NULL) {
-            mem_set_string(&o->anew_directory, NULL);
-        }
+    if (earlier != NULL && request_merge_plan(o, earlier).takes_path) {
+        request_merge_take_path(o, earlier);
     }
 }
 
-static void keep_words(struct file_selection **filter,
-                       const struct open_request *o)
+static void replace_earlier(struct open_request *o)
 {
-    if (o->traits->keeps_selection) { /* a guest's request types no word */
-        selection_add(filter, SELECT_MERGED, o->only);
-    }
-}
+    struct open_request *earlier = request_store_find_earlier(o);
+    struct merge_plan plan;
 
-/* Merges the request of `twin` into `o`. Their file selections add up, as they
- * do for a running download. */
-static void inherit(struct open_request *o, const struct open_request *twin)
-{
-    char *only = o->only != NULL && twin->only != NULL
-                     ? mem_printf("%s\n%s", twin->only, o->only)
-                     : NULL;
-    struct file_selection *filter = selection_copy(twin->filter);
-
-    /* A request without --only may still lack these files: a rule has words of
-     * its own, and an update keeps those of the copy. */
-    if (only == NULL) {
-        keep_words(&filter, twin);
-        keep_words(&filter, o);
-    }
-    /* A `get` without --only asks for more than the replaced copy had. */
-    if (o->inherited_filter == NULL &&
-        (o->only != NULL || !o->traits->has_typed_selection)) {
-        o->inherited_filter = selection_copy(twin->inherited_filter);
-    }
-    free(o->only);
-    o->only = only;
-    selection_append(&filter, o->filter);
-    selection_clear(&o->filter);
-    o->filter = filter;
-    if (!o->traits->keeps_selection && twin->traits->keeps_selection) {
-        o->traits = request_source_traits(SOURCE_GET);
-    }
-    o->options.is_sequential |= twin->options.is_sequential;
-    o->rank = twin->rank;
-    request_store_inherit_place(o);
-}
-
-static void tell_replaced(const struct open_request *o,
-                          const struct open_request *twin)
-{
-    const struct index_row now = row_of(o), before = row_of(twin);
-
-    if (!request_queue_has_same_path(o, twin)) {
-        core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
-                    _("%s will be downloaded to %s/%s instead of %s/%s"),
-                    now.name, now.directory, now.file_name, before.directory,
-                    before.file_name);
-    }
-}
-
-static void take_options(struct open_request *o,
-                         const struct open_request *twin)
-{
-    o->options.keep =
-        o->options.keep != KEEP_UNSET ? o->options.keep : twin->options.keep;
-    if (o->options.is_interactive && o->only != NULL && twin->request == 0 &&
-        twin->traits->has_typed_selection &&
-        obstacle_has(twin->wait.cause, OBSTACLE_NEEDS_SPACE)) {
-        task_set_text(
-            o->all->core, o->request,
-            _("This selection replaces that of the unfinished download"));
-    } else if (twin->wait.cause != OBSTACLE_FAILED) {
-        inherit(o, twin);
-    }
-}
-
-static void replace_twin(struct open_request *o)
-{
-    struct open_request *twin = request_store_twin(o);
-
-    if (twin == NULL) {
+    if (earlier == NULL) {
         return;
     }
-    /* Options that were given for one destination do not apply to another. */
-    if (o->target == TARGET_ANYWHERE || request_queue_has_same_path(o, twin)) {
-        take_options(o, twin);
-    }
-    if (twin->wait.cause != OBSTACLE_FAILED && twin->request == 0 &&
-        twin->traits->reports_itself) {
-        tell_replaced(o, twin);
-    }
-    unstore(twin);
-    if (twin->request == 0) {
+    plan = request_merge_plan(o, earlier);
+    request_merge_apply(o, earlier, &plan);
+    unstore(earlier);
+    if (plan.supersedes) {
         request_queue_answer_rule(
-            twin, (struct request_result){.is_superseded = true});
-        request_queue_free(twin);
-    } else if (twin->list == REQUESTS_ASIDE) {
-        /* The twin has lost its row, so nobody could resume it. */
-        request_queue_make_ready(twin);
+            earlier, (struct request_result){.is_superseded = true});
+        request_queue_free(earlier);
+    } else if (earlier->list == REQUESTS_ASIDE) {
+        /* It has lost its row, so nobody could resume it. */
+        request_queue_make_ready(earlier);
         timer_start(o->all->soon, 0);
     }
 }
@@ -332,7 +247,7 @@ bool request_store_keep(struct open_request *o, struct err *e)
                        : index_check_room(x, 1, e) < 0)) {
         return false;
     }
-    replace_twin(o);
+    replace_earlier(o);
     row = row_of(o);
     keep(o, &row);
     return true;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* request_store: gives a pending download its row in the index, and stores it
- * in profile.db. A copy has one such row. A "twin" is another pending download
- * for the same copy. */
+ * in profile.db. A copy has one such row. */
 #ifndef P2P_ENGINE_REQUEST_STORE_H
 #define P2P_ENGINE_REQUEST_STORE_H
 
@@ -11,18 +10,18 @@
  * again, with a new row. Does nothing if the hash is unchanged. */
 void request_store_bind(struct open_request *o, const struct listing *l);
 
-/* Returns the twin of `o`, or NULL: another pending download that has a row,
- * and wants either the same version as the main copy, or the same item at the
- * same path. */
-struct open_request *request_store_twin(const struct open_request *o);
+/* Returns the earlier download of the same copy, or NULL: another pending
+ * download that has a row, and wants either the same version as the main copy,
+ * or the same item at the same path. */
+struct open_request *request_store_find_earlier(const struct open_request *o);
 
-/* If the user named no destination for `o`, gives it that of its twin, unless
- * the twin has failed or belongs to a follow rule. */
+/* Gives `o` the destination of that download, if plan_merge.h says so. */
 void request_store_inherit_place(struct open_request *o);
 
-/* Stores `o` and gives it a row in the index. It replaces its twin, which may
- * be freed. Returns false if a copy of this version already exists, or if the
- * index is full. Only the latter sets `e`, which may be NULL. */
+/* Stores `o` and gives it a row in the index. That replaces the row of an
+ * earlier download, which may be freed. Returns false if a copy of this version
+ * already exists, or if the index is full. Only the latter sets `e`, which may
+ * be NULL. */
 bool request_store_keep(struct open_request *o, struct err *e);
 
 /* Records why `o` cannot start, moves it to REQUESTS_HELD (REQUESTS_ASIDE for

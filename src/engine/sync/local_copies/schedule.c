@@ -416,7 +416,7 @@ void schedule_on_soon(void *copies)
 
 /* Stores a starting download whose tracker is slow to answer, so that it is
  * listed and survives a kill. Returns false if there is none. It handles only
- * one per call, because storing may free a twin in the same list. */
+ * one per call, because storing may free another one in the same list. */
 static bool keep_slow(struct local_copies *all, int64_t now)
 {
     struct open_request *o;

@@ -222,7 +222,7 @@ static struct bitfield *choose_files(struct open_request *o,
     struct bitfield *files = NULL, *both;
 
     (void)request_selection_choose(o, m, older, &files, &(struct err){0});
-    if (request_store_twin(o) != NULL && request_store_keep(o, NULL) &&
+    if (request_store_find_earlier(o) != NULL && request_store_keep(o, NULL) &&
         request_selection_choose(o, m, older, &both, &(struct err){0}) == 0) {
         bitfield_free(files);
         files = both;
