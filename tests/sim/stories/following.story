@@ -237,3 +237,22 @@ rest
 release workers
 await get
 await once
+
+# The rule's pending download is stored with that of `get`, which asks for less.
+story get-keeps-its-own-goal
+setup no-ending
+publish add a b c
+seeder off
+hold manifests
+$ get album home/ --only a &get
+run up to 60 steps within 1s
+$ follow family album --into home
+rest
+release manifests
+rest
+expect open get
+$ follow family album --into home --exclude c
+rest
+seeder on
+await get
+expect home/album has only a b

@@ -179,6 +179,7 @@ void request_queue_free(struct open_request *o)
     free(o->name);
     free(o->file_name);
     free(o->only);
+    selection_clear(&o->asked);
     selection_clear(&o->filter);
     selection_clear(&o->inherited_filter);
     selection_clear(&o->goal);

@@ -121,7 +121,10 @@ struct open_request {
     enum copy_target target;
     struct destination *destination;
     char *file_name; /* NULL: the item's own name */
-    char *only;      /* paths in a folder, one per line; NULL: all */
+    /* The command's own --only, which no merge changes; or NULL. */
+    struct file_selection *asked;
+    /* The selection, with that of an earlier download (request_merge.h). */
+    char *only; /* paths in a folder, one per line; NULL: all */
     struct file_selection *filter; /* changes to the copy's filter, or NULL */
     /* The filter of the copy that this download replaces; or NULL. */
     struct file_selection *inherited_filter;

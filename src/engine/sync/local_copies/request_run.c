@@ -11,6 +11,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/route.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/local_copies/item_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_path.h"
@@ -78,6 +79,7 @@ static bool take_inside(struct open_request *o, const struct catalog *k)
 
     if (length > 0) {
         o->only = mem_strdup(o->name + length + 1);
+        selection_add(&o->asked, SELECT_ONLY, o->only);
         o->name[length] = '\0';
         o->options.updates_original = false;
         mem_set_string(&o->attempt->words, o->name);

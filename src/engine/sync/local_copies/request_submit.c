@@ -50,6 +50,7 @@ static struct open_request *make_request(struct core *c,
 
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
+    selection_add(&o->asked, SELECT_ONLY, o->only);
     o->filter = selection_copy(w->filter);
     o->traits = w->rule.terms != NULL ? w->rule.terms->traits
                                       : request_source_traits(w->source);

@@ -105,36 +105,20 @@ static enum wait_outcome outcome_of(const struct index_row *row, int code)
                : OUTCOME_CANCELED;
 }
 
-/* The error if the complete copy `row` no longer selects files that the command
- * asked for, or NULL; free(). */
-static char *find_dropped(const struct open_request *o,
-                          const struct index_row *row)
-{
-    struct file_selection *only = NULL;
-    char *why;
-
-    selection_add(&only, SELECT_ONLY, o->only);
-    why = request_goal_error(row->transfer, o->goal, only);
-    selection_clear(&only);
-    return why;
-}
-
-/* Whether the request's --only would select those files again. */
+/* Whether the request's --only would select the files of its goal again. */
 static bool may_repeat_only(const struct open_request *o,
                             const struct index_row *row)
 {
     const struct transfer *t = row->transfer;
-    struct file_selection *only = NULL, *next;
+    struct file_selection *next;
     uint32_t missing;
 
-    if (o->only == NULL) {
+    if (o->asked == NULL) {
         return false;
     }
-    selection_add(&only, SELECT_ONLY, o->only);
     next = request_selection_filter(o, transfer_manifest(t), row);
-    missing = request_goal_count_missing(t, o->goal, only, next);
+    missing = request_goal_count_missing(t, o->goal, o->asked, next);
     selection_clear(&next);
-    selection_clear(&only);
     return missing == 0;
 }
 
@@ -191,7 +175,9 @@ static bool end(struct open_request *o, const struct index_row *row, int code)
 static bool take_step(struct open_request *o, const struct index_row *row,
                       int code, const char *why)
 {
-    char *dropped = code == 0 && o->request != 0 ? find_dropped(o, row) : NULL;
+    char *dropped = code == 0 && o->request != 0
+                        ? request_goal_error(row->transfer, o->goal, o->asked)
+                        : NULL;
     const enum result_step step = plan_result(&(struct result_facts){
         .outcome = outcome_of(row, code),
         .has_command = o->request != 0,
