@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
 /* planned: a request starts or joins a download only as the planner has just
- * said. Nothing in between may override it. */
+ * said. Nothing in between may override it. Nothing polls, so a request that
+ * waits must know what wakes it. */
 #include "config.h"
 
 #include "engine/sync/local_copies/plan_step.h"
+#include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -52,4 +54,24 @@ void wrap_transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                   index_key_equal(&transfer_row(t)->key, &last_copy));
     }
     real_transfer_wait_for(t, ask, request);
+}
+
+void planned_check_waits(void)
+{
+    const struct local_copies *all = sim_core()->local_copies;
+    const struct open_request *o;
+
+    if (all == NULL) {
+        return;
+    }
+    TAILQ_FOREACH(o, &all->lists[REQUESTS_STARTING], link)
+    {
+        const struct request_attempt *a = o->attempt;
+
+        if (!a->is_busy && !a->entry.is_due &&
+            obstacle_type(a->entry.obstacle)->ends == 0) {
+            sim_fail("the request for %s waits, and nothing will wake it",
+                     o->name);
+        }
+    }
 }

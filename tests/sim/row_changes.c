@@ -157,17 +157,17 @@ static void end_step(void)
         return added;                                              \
     }
 
-#define PLANNED_STEP(function)                                  \
-    WRAP(function);                                             \
-    enum step_end wrap_##function(const struct running_step *s) \
-    {                                                           \
-        enum step_end result;                                   \
-                                                                \
-        check_no_writer(s);                                     \
-        begin_step(s->request->name);                           \
-        result = real_##function(s);                            \
-        end_step();                                             \
-        return result;                                          \
+#define PLANNED_STEP(function)                                        \
+    WRAP(function);                                                   \
+    enum step_end wrap_##function(const struct running_step *s)       \
+    {                                                                 \
+        enum step_end result;                                         \
+                                                                      \
+        check_no_writer(s);                                           \
+        begin_step(s->row != NULL ? s->row->name : s->request->name); \
+        result = real_##function(s);                                  \
+        end_step();                                                   \
+        return result;                                                \
     }
 
 /* An exclusive write is the only step that lasts. A download may wait for it,

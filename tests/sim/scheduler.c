@@ -374,6 +374,12 @@ static void run_job(struct job *j)
     }
 }
 
+static void check_owner(void)
+{
+    row_changes_check();
+    planned_check_waits();
+}
+
 bool sim_step(int64_t until_ms)
 {
     struct timer *t = TAILQ_FIRST(&timers);
@@ -385,7 +391,7 @@ bool sim_step(int64_t until_ms)
     if (job_count > 0 &&
         (t == NULL || t->due_ms > world->now_ms || schedule_chance(50))) {
         run_job(choose_job());
-        row_changes_check();
+        check_owner();
         return true;
     }
     if (t == NULL || (t->due_ms > until_ms && t->due_ms > world->now_ms)) {
@@ -394,6 +400,6 @@ bool sim_step(int64_t until_ms)
     world->now_ms = t->due_ms > world->now_ms ? t->due_ms : world->now_ms;
     timer_stop(t);
     t->cb(t->arg);
-    row_changes_check();
+    check_owner();
     return true;
 }

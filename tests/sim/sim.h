@@ -572,6 +572,9 @@ void check_files_whole(void);
 void check_no_leftovers(unsigned place);
 void check_no_false_edits(const char *top);
 
+/* planned.c: fails if a request waits without an obstacle. */
+void planned_check_waits(void);
+
 /* row_changes.c: fails if a row has changed outside a step. */
 void row_changes_check(void);
 
