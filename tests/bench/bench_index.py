@@ -2,16 +2,18 @@
 # SPDX-License-Identifier: MIT
 """Many items and large folders, beside release 0.10.
 
-    bench_index.py [served] [start] [all] [items] [folder]
+    bench_index.py [served] [start] [all] [items] [folder] [follower]
 
   served   19,500 served files of 1 KB: profile, memory, start, one download
   start    the start with 200,000 served files
   all      marking all of 10,000, then of 100,000 files on the screen, and downloading them
   items    only the 10,000 of "all"
   folder   sharing and downloading a folder of 50,000, then of 500,000 files, beside rsync
+  follower a follower of 20,000 served files: the first download, a restart, and status
 
 Environment:
   BENCH_SCALE   divides every count, for a quick look (1)
+  BENCH_FILES   the number of files in "follower"
   BENCH_RIVALS  "0.10", or empty
 """
 import contextlib
@@ -22,7 +24,7 @@ import statistics
 import subprocess
 import sys
 import time
-from typing import Iterator, Optional
+from typing import Callable, Iterator, Optional
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 import clientlib  # noqa: E402
@@ -144,6 +146,57 @@ def bench_start(old: dict[str, str]) -> None:
     if '0.10' in old:
         for what, value, theirs in zip(('CPU', 'memory'), ours, start('0.10', old['0.10'], count)):
             goals.at_most(what + ' of a start against 0.10', value / theirs, 1.05)
+
+
+def count_calls(client: Client) -> int:
+    return client.log().count(' -> ')
+
+
+def follow_served(build: Optional[str], count: int) -> dict[str, float]:
+    """The follower's CPU seconds, peak memory in MB and tracker calls, in each phase."""
+    figures: dict[str, float] = {}
+
+    def measure(phase: str, act: Callable[[], object], is_restart: bool = False) -> None:
+        cpu, calls = 0 if is_restart else cpu_of(bob.process), count_calls(bob)
+        reset_peak(bob.process)
+        act()
+        settle(bob)
+        figures[phase + ', CPU'] = cpu_of(bob.process) - cpu
+        figures[phase + ', memory'] = memory(bob.process, 'VmHWM')
+        figures[phase + ', calls'] = count_calls(bob) - calls
+
+    def download() -> None:
+        bob.do('follow club --into ' + into)
+        wait_for(lambda: time.sleep(1) or sum(
+            name.endswith('.JPG') for _, _, names in os.walk(into) for name in names) == count,
+            'all files', PATIENCE)
+
+    def restart() -> None:
+        bob.start()
+        bob.do('follows', PATIENCE)
+        time.sleep(2)  # a large list is loaded only after an idle second
+
+    with Lab(build=build) as lab:
+        anna = lab.member('anna', 'club', build=build)
+        anna.do('serve %s club' % make_tree(lab.path('top'), count, 1000, 100), PATIENCE)
+        os.environ['P2P_TRACE'] = 'uplink'
+        bob = lab.member('bob', 'club', anna, build=build)
+        into = bob.home + '/archive'
+        settle(anna, bob)
+        measure('first download', download)
+        measure('20 times status', lambda: [bob.do('status', PATIENCE) for _ in range(20)])
+        measure('restart', lambda: (bob.stop(), restart()), is_restart=True)
+        del os.environ['P2P_TRACE']
+    return figures
+
+
+def bench_follower(old: dict[str, str]) -> None:
+    count = int(os.environ.get('BENCH_FILES', 20000)) // SCALE
+    theirs = follow_served(old['0.10'], count) if '0.10' in old else {}
+    for what, value in follow_served(None, count).items():
+        print('%-26s %9.2f   0.10: %9.2f' % (what, value, theirs.get(what, float('nan'))))
+        if theirs.get(what):
+            goals.at_most(what + ' against 0.10', value / theirs[what], 1.1)
 
 
 @contextlib.contextmanager
@@ -282,7 +335,8 @@ def bench_folder(old: dict[str, str]) -> None:
 
 
 def main() -> None:
-    parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder}
+    parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder,
+             'follower': bench_follower}
     old = build_releases(os.environ.get('BENCH_RIVALS', '0.10').split())
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
