@@ -86,13 +86,24 @@ static enum step_end take_step(struct open_request *o,
     return steps[plan->kind](&s);
 }
 
+/* The answer about the group continues the turn that asked for it. Otherwise a
+ * plan that needs both the group and a failed opening would never have both. */
+static void begin_turn(struct request_turn *turn, const struct group *ready)
+{
+    turn->group = ready;
+    turn->has_valid_manifest = turn->has_path = false;
+    if (ready == NULL) {
+        turn->unreadable_count = 0;
+    }
+}
+
 void step_loop_run(struct open_request *o, const struct group *ready)
 {
     enum step_end result = STEP_DONE;
 
     o->attempt->on_answer = step_loop_run;
     o->attempt->entry.obstacle = OBSTACLE_NONE;
-    o->attempt->turn = (struct request_turn){.group = ready};
+    begin_turn(&o->attempt->turn, ready);
     for (int n = 0; n < STEPS_MAX && result == STEP_DONE; n++) {
         struct item_facts facts;
         struct copy_step plan;
