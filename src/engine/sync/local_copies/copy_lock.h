@@ -54,7 +54,7 @@ enum copylock_scope {
 
 /* All zero at first. */
 struct copylock {
-    bool needs_transfer; /* the owner sets it to have an idle copy opened */
+    bool needs_transfer; /* the writer sets it to have an idle copy opened */
     /* A share may set this callback, which asks it to end early because a
      * command is waiting. It returns false if the share cannot. */
     bool (*give_way)(void *arg);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* item_queue: the requests that are at work on one item, in their order. A
  * queue exists only while it has requests or is due. Events make it due, and
- * item_loop.c then plans it. Nothing polls. */
+ * item_loop.c then plans it. Only an obstacle with ENDS_WITH_TICK is polled. */
 #ifndef P2P_ENGINE_ITEM_QUEUE_H
 #define P2P_ENGINE_ITEM_QUEUE_H
 

@@ -212,7 +212,8 @@ struct index_row *local_copies_find_pending(struct core *c,
  * download that is neither running nor stored is dropped. */
 void local_copies_interrupt(struct core *c, uint64_t request);
 
-/* Lets the download of `row` go on, if it is paused or has failed. */
+/* Lets the download of `row` go on, if it is paused or has failed. It may be
+ * pending, or idle. */
 void local_copies_resume(struct core *c, struct index_row *row);
 
 /* Forgets the pending downloads that have failed; returns their number. */

@@ -30,7 +30,7 @@ enum {
 };
 
 /* The callbacks of the timers in struct local_copies, which is their argument.
- * `soon` fills the windows and advances the starting downloads. `tick` also
+ * `soon` fills the windows. `tick` also wakes the requests that wait for it,
  * looks for stalls, resizes the authors' windows and posts notices. `retry`
  * re-examines the held downloads. */
 void schedule_on_soon(void *copies);

@@ -105,7 +105,9 @@ static enum wait_outcome outcome_of(const struct index_row *row, int code)
                : OUTCOME_CANCELED;
 }
 
-/* Whether the request's --only would select the files of its goal again. */
+/* Whether the request's --only would select the files of its goal again. The
+ * join applies the same changes, so only another request can cause a further
+ * round. */
 static bool may_repeat_only(const struct open_request *o,
                             const struct index_row *row)
 {
