@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/sync/follow/follow_obstacle.h"
-#include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -63,7 +62,7 @@ static void check_item(const struct follow_item *i, const struct rows *list)
         return;
     }
     why = copy_describe(sim_core(), row).reason;
-    of_rule = follow_reason_of_item(i);
+    of_rule = local_copies_explain(&i->request);
     if (why != NULL && of_rule != NULL) {
         if (strcmp(why, of_rule) != 0) {
             sim_fail("`why` says '%s', but `follows` says '%s'", why, of_rule);

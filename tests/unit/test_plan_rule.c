@@ -46,6 +46,9 @@ static void plan_rule_stored(void **state)
         {{.cost = 6, .room = 5}, OBSTACLE_OVER_MAX},
         {{.is_pending = true, .cost = 1}, OBSTACLE_DOWNLOAD},
         {{.is_declined = true}, OBSTACLE_REMOVED},
+        {{.is_declined = true, .is_canceled = true}, OBSTACLE_NONE},
+        {{.is_declined = true, .has_successor = true}, OBSTACLE_NONE},
+        {{.has_successor = true}, OBSTACLE_IN_PROGRESS},
         {{.listed = {.goal = 3, .copies = 2}}, OBSTACLE_IN_PROGRESS},
         {{.listed = {.goal = 3, .copies = 3}}, OBSTACLE_NONE},
         {{.copy = {DOWNLOAD}, .listed = {.goal = 3, .copies = 3}},
@@ -104,6 +107,33 @@ static void plan_rule_job(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_outcome(cases[i].facts, SOURCE_JOB, cases[i].expected, i);
+    }
+}
+
+static void plan_rule_new_disk_table(void **state)
+{
+    static const struct {
+        struct new_disk_facts facts;
+        enum new_disk_step step;
+    } cases[] = {
+        {{.verdict = PATH_HERE}, NEW_DISK_DONE},
+        {{.verdict = PATH_DISK_ABSENT}, NEW_DISK_DONE},
+        {{.verdict = PATH_DELETED}, NEW_DISK_FORGET},
+        {{PATH_LACKS_FILES, .was_partial = true}, NEW_DISK_DONE},
+        {{PATH_LACKS_FILES, .has_pieces = true}, NEW_DISK_WAIT},
+        {{PATH_LACKS_FILES, .is_settled = true}, NEW_DISK_FORGET},
+        {{PATH_LACKS_FILES, .is_settled = true, .has_pieces = true},
+         NEW_DISK_RESTORE},
+        {{PATH_LACKS_FILES, .is_restored = true}, NEW_DISK_WAIT},
+        {{PATH_LACKS_FILES, .is_restored = true, .is_settled = true},
+         NEW_DISK_DONE},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        if (plan_rule_new_disk(&cases[i].facts) != cases[i].step) {
+            fail_msg("case %zu", i);
+        }
     }
 }
 
@@ -308,7 +338,9 @@ static void plan_merge_table(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(plan_rule_stored), cmocka_unit_test(plan_rule_job),
+        cmocka_unit_test(plan_rule_stored),
+        cmocka_unit_test(plan_rule_job),
+        cmocka_unit_test(plan_rule_new_disk_table),
         cmocka_unit_test(plan_rule_comes_to_rest),
         cmocka_unit_test(plan_result_table),
         cmocka_unit_test(plan_merge_table)};

@@ -9,7 +9,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_reason.h"
+#include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/filelist.h"
@@ -71,7 +71,7 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
         row->untouched += !is_coming && i->request.obstacle != OBSTACLE_NONE;
     }
     if (row->reason == NULL) {
-        row->reason = follow_reason_of_rule(r, true);
+        row->reason = follow_listing_explain(r, true);
     }
 }
 
@@ -123,7 +123,7 @@ static void send_answer(struct follow_answer *a)
 {
     struct follow_rule *r = a->rule;
     const uint64_t request = a->task.command->request;
-    char *hidden = follow_reason_of_hidden(r);
+    char *hidden = follow_listing_explain_hidden(r);
     struct event *e = event_new(EVENT_REPLY);
 
     if (hidden != NULL) {

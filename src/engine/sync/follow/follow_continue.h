@@ -30,11 +30,10 @@ struct pending_follow {
     bool has_into;       /* the user has named the directory */
     struct listing item; /* zeros for a whole group */
     char *directory;     /* the rule's, once the item is known */
-    /* What a worker examines first: for --once, or for a move; or NULL. */
-    struct path_survey *start;
-    struct follow_moves *moves;
-    struct follow_losses *losses; /* for a stored rule with --into */
-    struct err refusal;           /* of that directory */
+    size_t cursor;       /* in the index, while the copies are checked */
+    /* What a worker examines first, for --once or --into; or NULL. */
+    struct path_survey *survey;
+    struct err refusal; /* of that directory */
     /* The path of the user's original, if `refusal` holds only when --into
      * names it; or NULL. */
     char *original;

@@ -9,7 +9,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/placement/served_subtree.h"
@@ -72,10 +72,9 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                        const struct catalog_file *f, struct index_row *row)
 {
     struct core *c = r->all->core;
-    const struct listing l = catalog_listing(f);
-    const struct transfer *t = row->is_partial && !follow_examine_yields(r, &l)
-                                   ? transfer_of(c, row)
-                                   : NULL;
+    const bool yields = local_copies_yields(&r->terms, f->by, f->name);
+    const struct transfer *t =
+        row->is_partial && !yields ? transfer_of(c, row) : NULL;
 
     if (row->is_original && r->terms.words != NULL) {
         struct manifest *m = transfer_read_manifest(c, row);

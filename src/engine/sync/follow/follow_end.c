@@ -15,7 +15,6 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_listing.h"
-#include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/rule_request.h"
@@ -69,7 +68,7 @@ void follow_end_tell_left(struct follow_rule *r)
         return;
     }
     name = spelling_shown(first->name);
-    why = follow_reason_of_item(first);
+    why = local_copies_explain(&first->request);
     if (count == 1) {
         core_notice(r->all->core, NOTICE_WARNING, r->terms.group, first->name,
                     _("%s is not downloaded: %s"), name, why);
@@ -199,7 +198,7 @@ static bool fails_as_displaced(struct follow_rule *r)
 
 static void fail_as_behind(struct follow_rule *r, uint32_t count)
 {
-    char *reason = follow_reason_of_rule(r, false);
+    char *reason = follow_listing_explain(r, false);
     char *text = mem_printf(ngettext("%u file is not up to date: %s",
                                      "%u files are not up to date: %s", count),
                             count, reason != NULL ? reason : "");
@@ -223,6 +222,39 @@ static void fail_as_behind(struct follow_rule *r, uint32_t count)
     free(reason);
 }
 
+static bool skips_all(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (!i->request.is_skipped) {
+            return false;
+        }
+    }
+    return !r->has_finished;
+}
+
+/* The error for a `get` of a served directory whose --only has selected no
+ * file, or else NULL; free(). */
+static char *describe_empty_selection(const struct follow_rule *r)
+{
+    char *directory, *word, *text;
+
+    if (r->terms.subtree == NULL || r->terms.typed_only == NULL ||
+        !skips_all(r)) {
+        return NULL;
+    }
+    directory = served_subtree_name(r->terms.subtree);
+    word = mem_strndup(r->terms.typed_only, strcspn(r->terms.typed_only, "\n"));
+    text = mem_printf(_("%s has no file that matches '%s'; "
+                        "'contents' shows what is in it"),
+                      directory, word);
+    free(word);
+    free(directory);
+    return text;
+}
+
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = follow_listing_count_behind(r);
@@ -241,7 +273,7 @@ static void end_once(struct follow_rule *r)
         reason = served_subtree_describe_lost(r->terms.subtree);
     }
     if (reason == NULL) {
-        reason = follow_reason_of_void_get(r);
+        reason = describe_empty_selection(r);
     }
     if (reason != NULL) {
         tell_failure(r, reason);
@@ -289,8 +321,9 @@ static const struct follow_item *find_waiting(const struct follow_rule *r)
 static void tell_wait(const struct follow_item *i)
 {
     const struct index_row *row = local_copies_rule_row(&i->request);
-    char *why =
-        row != NULL && !row->is_paused ? follow_reason_of_item(i) : NULL;
+    char *why = row != NULL && !row->is_paused
+                    ? local_copies_explain(&i->request)
+                    : NULL;
 
     if (why != NULL) {
         char *name = spelling_shown(i->name);

@@ -13,8 +13,6 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_answer.h"
-#include "engine/sync/follow/follow_reason.h"
-#include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/obstacle/obstacle.h"
@@ -25,9 +23,109 @@
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/rows.h"
 #include "msgq/rows_version.h"
+#include "msgq/status.h"
+#include "util/commalist.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+
+enum { NAMED_MAX = 10 /* items in a reason */ };
+
+char *follow_listing_explain_hidden(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    const char *why = NULL;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *names = NULL, *some, *text;
+
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        if (i->request.obstacle == OBSTACLE_HIDDEN && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            commalist_add(&names, name);
+            why = count == 1 ? i->request.why
+                             : _("they have hidden names; allow them when you "
+                                 "follow (--hidden)");
+            free(name);
+        }
+    }
+    if (names == NULL) {
+        return NULL;
+    }
+    some =
+        status_first_of(names, count > NAMED_MAX ? count - NAMED_MAX + 1 : 1);
+    text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
+    free(some);
+    free(names);
+    return text;
+}
+
+static char *reason_if_told(const struct follow_item *i, bool with_removed)
+{
+    return with_removed || i->request.obstacle != OBSTACLE_REMOVED
+               ? local_copies_explain(&i->request)
+               : NULL;
+}
+
+/* The one reason that holds up several items, or NULL; free() it. */
+static char *find_common_reason(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0, count = 0;
+    char *first = NULL;
+    bool is_common = true;
+
+    while (is_common &&
+           (i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        char *why = reason_if_told(i, with_removed);
+
+        if (why != NULL && count++ == 0) {
+            first = mem_strdup(why);
+        }
+        is_common = why == NULL || text_equal(why, first);
+        free(why);
+    }
+    if (!is_common || count < 2) {
+        mem_set_string(&first, NULL);
+    }
+    return first;
+}
+
+char *follow_listing_explain(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *text =
+        r->terms.subtree != NULL ? find_common_reason(r, with_removed) : NULL;
+    char *why, *longer;
+
+    if (text != NULL) {
+        return text; /* it is about the served directory, not its files */
+    }
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        why = reason_if_told(i, with_removed);
+        if (why != NULL && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            longer = mem_printf("%s%s%s: %s", text != NULL ? text : "",
+                                text != NULL ? "; " : "", name, why);
+            free(name);
+            free(text);
+            text = longer;
+        }
+        free(why);
+    }
+    if (count > NAMED_MAX) {
+        longer = mem_printf(_("%s; and %u more"), text, count - NAMED_MAX);
+        free(text);
+        text = longer;
+    }
+    return text;
+}
 
 uint32_t follow_listing_count_behind(const struct follow_rule *r)
 {
@@ -78,7 +176,7 @@ static char *reason_or_advice(const struct follow_rule *r, bool is_new)
                                              r->terms.by, r->terms.name)
                        : NULL;
 
-    return advice != NULL || is_new ? advice : follow_reason_of_rule(r, true);
+    return advice != NULL || is_new ? advice : follow_listing_explain(r, true);
 }
 
 const char *follow_listing_why_no_group(const struct core *c)
@@ -154,7 +252,7 @@ static void look_done(void *arg)
         struct row_follow *row = rows_at(&l->rows, 0);
 
         mem_set_string(&row->reason, NULL); /* it said "you removed it" */
-        follow_refill(l->core->follows, NULL, NULL, row->path, submit_look, l);
+        local_copies_fill_disk(l->core, row->path, submit_look, l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {

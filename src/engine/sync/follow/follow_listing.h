@@ -28,6 +28,14 @@ struct rule_look {
 void follow_listing_check(struct core *c, struct follow_rule *only,
                           struct rule_look l);
 
+/* The reasons of all the rule's items, as "a: why; b: why; and 7 more", or NULL
+ * if there are none; free(). Items that the user has removed are included only
+ * `with_removed`. */
+char *follow_listing_explain(const struct follow_rule *r, bool with_removed);
+
+/* A sentence that names the items which wait for --hidden, or NULL; free(). */
+char *follow_listing_explain_hidden(const struct follow_rule *r);
+
 /* The rule's items that are neither current nor removed by the user. */
 uint32_t follow_listing_count_behind(const struct follow_rule *r);
 

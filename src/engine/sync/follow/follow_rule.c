@@ -61,24 +61,6 @@ bool follow_rule_is_mine(const struct follow_rule *r)
            strncmp(r->terms.key, user, strcspn(r->terms.key, "/")) == 0;
 }
 
-bool follow_rule_names_item(const struct follows *all,
-                            const struct index_row *row)
-{
-    const struct follow_rule *r;
-
-    TAILQ_FOREACH(r, &all->rules, link)
-    {
-        const bool is_stored =
-            !follow_rule_is_once(r) && follow_rule_is_mine(r);
-
-        if (is_stored && r->terms.name != NULL &&
-            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* ---- Items -------------------------------------------------------------- */
 
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,

@@ -122,10 +122,6 @@ int64_t follow_rule_now_ms(const struct follow_rule *r);
 /* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);
 
-/* Whether the user has a stored rule for just the item of `row`. */
-bool follow_rule_names_item(const struct follows *all,
-                            const struct index_row *row);
-
 /* Find the rule's follow_item. If there is none, creates it when `may_add` is
  * set, and otherwise returns NULL. */
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,

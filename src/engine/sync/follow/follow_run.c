@@ -8,11 +8,12 @@
 #include <sys/param.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_delay.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -24,6 +25,8 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
+#include "trust/roster.h"
+#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -35,6 +38,156 @@ enum {
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
 };
+
+/* ---- One item ----------------------------------------------------------- */
+
+/* The item's newest version in the catalog, or NULL. With `or_unchecked`,
+ * versions whose signature has not been checked yet count too. */
+static const struct catalog_file *newest(const struct follow_item *i,
+                                         bool or_unchecked)
+{
+    const struct catalog *k =
+        filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, i->name) : NULL;
+    const struct catalog_file *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if ((f->publisher != NULL ||
+             (or_unchecked && f->check < CATALOG_SIGNED)) &&
+            strcmp(f->by, i->request.by) == 0 && !catalog_file_is_older(f) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
+{
+    static const uint64_t no_secret[2];
+    const uint64_t key[2] = {
+        siphash(no_secret, (const uint8_t *)seed, strlen(seed)), 0};
+
+    return siphash(key, hash, INDEX_HASH);
+}
+
+/* Running downloads count too. */
+static uint32_t count_copies(const struct catalog_file *f)
+{
+    const uint32_t listed =
+        (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+    const uint32_t offered = (uint32_t)f->near_seeders + f->near_leechers;
+
+    return listed > offered ? listed : offered;
+}
+
+/* The rarest items come first. Among equally rare ones, each computer has a
+ * different order. */
+static void volunteer(struct follow_item *i, struct rule_inputs *inputs)
+{
+    struct profile *p = i->rule->all->core->profile;
+    const struct roster *roster = group_roster(follow_rule_group(i->rule));
+    const struct roster_member *me = roster_find(roster, profile_user_id(p));
+    uint8_t hash[INDEX_HASH];
+    uint64_t own;
+
+    (void)hex_decode(inputs->file->hash, hash, sizeof hash);
+    own = dice(profile_computer(p), hash);
+    inputs->delay_ms = follow_delay_ms(
+        me != NULL ? (uint32_t)(me - roster->members) : 0, roster->member_count,
+        i->rule->terms.goal - inputs->copies, dice("", hash), own);
+    i->urgency = (uint64_t)inputs->copies << 48 |
+                 (uint64_t)inputs->delay_ms << 16 | own >> 48;
+}
+
+static void finish(struct follow_item *i)
+{
+    if (!follow_rule_is_once(i->rule)) {
+        follow_waits_end(&i->rule->all->waits, i->wait);
+    }
+    i->rule->has_finished = true;
+    follow_accepted_finish(i);
+    follow_rule_drop_item(i);
+}
+
+static void plan(struct follow_item *i, const struct catalog_file *f,
+                 bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    const struct rule_request before = i->request;
+    struct rule_inputs inputs = {
+        .file = f,
+        .copies = count_copies(f),
+        .has_turn = has_turn,
+        .has_successor = continuation_hides(r->all->core, r->terms.group, f),
+        .is_removed = follow_accepted_is_removed(i),
+        .is_paused = follow_accepted_is_paused(i),
+        .was_behind = !follow_rule_is_once(r) && i->wait->is_stored};
+
+    if (inputs.copies < r->terms.goal &&
+        index_get_hex(r->all->core->index, f->hash) == NULL) {
+        volunteer(i, &inputs);
+    }
+    if (local_copies_plan(&i->request, &inputs)) {
+        finish(i);
+        return;
+    }
+    if (memcmp(before.hash, i->request.hash, INDEX_HASH) != 0) {
+        i->is_told = false;
+        r->progress_ms = follow_rule_now_ms(r);
+    } else if (before.download == NULL && i->request.download != NULL) {
+        r->progress_ms = follow_rule_now_ms(r);
+    }
+    r->all->waits.is_outdated |= i->wait->absence != i->request.absence &&
+                                 i->request.absence != ABSENCE_UNKNOWN;
+    i->wait->absence = i->request.absence;
+}
+
+static bool is_awaited(const struct follow_item *i)
+{
+    return follow_clock_has_begun(&i->wait->clock) ||
+           (i->rule->terms.subtree != NULL &&
+            i->request.obstacle != OBSTACLE_NONE);
+}
+
+/* Whether the list may yet get the item that it lacks. A new version may await
+ * its signature check, and only the tracker's list proves a withdrawal. */
+static bool may_be_listed(const struct follow_item *i)
+{
+    return (is_awaited(i) && newest(i, true) != NULL) ||
+           (i->rule->accepted != NULL && !i->rule->is_listed);
+}
+
+/* May free the item. A rule with --copies downloads a new item only with
+ * `has_turn`. */
+static void examine(struct follow_item *i, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    const struct catalog_file *f = newest(i, false);
+
+    if (follow_accepted_excludes(i)) {
+        follow_rule_drop_item(i);
+        return;
+    }
+    if (f != NULL) {
+        r->has_lost_item = false;
+        served_subtree_set_lost(r->terms.subtree, i->request.by, i->name,
+                                false);
+    } else if (may_be_listed(i)) {
+        /* Dropping the item meanwhile would clear its entry in `status`, or end
+         * a `get`. */
+        local_copies_postpone(&i->request);
+        return;
+    } else if (i->request.obstacle != OBSTACLE_NONE) {
+        r->has_lost_item = r->terms.name != NULL;
+        served_subtree_set_lost(r->terms.subtree, i->request.by, i->name, true);
+    }
+    if (f == NULL || local_copies_yields(&r->terms, f->by, f->name)) {
+        follow_rule_drop_item(i);
+    } else {
+        plan(i, f, has_turn);
+    }
+}
 
 /* ---- Changes ------------------------------------------------------------ */
 
@@ -146,7 +299,7 @@ void follow_run_changes(struct follow_rule *r)
             return;
         }
         local_copies_clean(q);
-        follow_examine((struct follow_item *)q, false);
+        examine((struct follow_item *)q, false);
     }
     if (!TAILQ_EMPTY(&r->terms.dirty)) {
         timer_start(r->all->soon, 1);
@@ -164,11 +317,9 @@ static void pass_keeping(const struct follow_rule *r,
                          const struct index_row *row)
 {
     struct profiledb *db = profile_db(r->all->core->profile);
-    struct listing l;
 
-    indexrow_listing(row, &l);
     if (!row->is_original && row->pending == NULL &&
-        !follow_examine_yields(r, &l) &&
+        !local_copies_yields(&r->terms, row->by, row->name) &&
         kept_choice(db, row->copy) == KEEP_UNSET &&
         !local_copies_is_job_copy(&r->terms, row)) {
         kept_set_choice(db, row->copy, KEEP_ON);
@@ -314,7 +465,7 @@ static void start_volunteers(struct due_items *due)
                        due->moving_bytes < VOLUNTEER_BYTES;
          n++) {
         due->moving_bytes += due->volunteers[n]->request.cost;
-        follow_examine(due->volunteers[n], true);
+        examine(due->volunteers[n], true);
     }
 }
 
@@ -330,7 +481,7 @@ int64_t follow_run_due(struct follow_rule *r)
 
     r->has_wanted = false;
     while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        if (r->has_dropped && !follow_examine_is_listed(i)) {
+        if (r->has_dropped && newest(i, false) == NULL) {
             follow_rule_touch(i);
         } else if (i->request.obstacle == OBSTACLE_DOWNLOAD) {
             visit_download(i, &due);

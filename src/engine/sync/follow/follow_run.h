@@ -2,7 +2,7 @@
 /* follow_run: runs a follow rule. It turns changes of the group's catalog and
  * of the local index into downloads:
  *
- *   changed item -> follow_examine.h -> its request (rule_request.h)
+ *   changed item -> its newest version -> its request (rule_request.h)
  *
  * Each rule scans the whole catalog once, and after that only the changes.
  */

@@ -16,7 +16,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/update/masschange.h"
-#include "engine/sync/follow/follow_reason.h"
+#include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_obstacle.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -28,7 +28,6 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "util/clock.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -97,8 +96,8 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
 {
     const struct follow_rule *r = i->rule;
     char size[UNITS_TEXT] = "", goal[UNITS_TEXT] = "";
-    char *operand =
-        r->terms.name != NULL ? follow_reason_operand(i) : mem_strdup("");
+    char *operand = r->terms.name != NULL ? local_copies_operand(&i->request)
+                                          : mem_strdup("");
     char *command;
 
     if (max > 0) {
@@ -172,7 +171,7 @@ static char *explain(const struct stalled_items *s)
         return explain_absence(follow_obstacle_copy(i));
     }
     why = explain_download(s);
-    why = why != NULL ? why : follow_reason_of_item(i);
+    why = why != NULL ? why : local_copies_explain(&i->request);
     why = why != NULL ? why : mem_strdup(i->request.why);
     return why != NULL ? why : mem_strdup(_("its download is not moving"));
 }
@@ -237,16 +236,16 @@ static void add_stall(struct rows *list, enum rule_entry home,
     const size_t n = list->count;
 
     add_entry(r,
-              (struct status_entry){.kind = obstacle_entry_type(home)->kind,
-                                    .name = s->first->name,
-                                    .is_problem = s->weight >=
-                                                  WEIGHT_OVERDUE_WITHOUT_CAUSE,
-                                    .cause = obstacle_entry_type(home)->cause,
-                                    .count = s->count,
-                                    .message = entry == RULE_ENTRY_HIDDEN
-                                                   ? follow_reason_of_hidden(r)
-                                                   : describe(s),
-                                    .command = advise(s)},
+              (struct status_entry){
+                  .kind = obstacle_entry_type(home)->kind,
+                  .name = s->first->name,
+                  .is_problem = s->weight >= WEIGHT_OVERDUE_WITHOUT_CAUSE,
+                  .cause = obstacle_entry_type(home)->cause,
+                  .count = s->count,
+                  .message = entry == RULE_ENTRY_HIDDEN
+                                 ? follow_listing_explain_hidden(r)
+                                 : describe(s),
+                  .command = advise(s)},
               list);
     if (list->count == n) {
         return;
@@ -310,6 +309,7 @@ static bool lacks_item(const struct follow_rule *r)
 static struct status_entry describe_unlisted(const struct follow_rule *r)
 {
     char *name = spelling_shown(r->terms.name);
+    char *why = obstacle_sentence(OBSTACLE_UNLISTED);
     struct status_entry e = {.kind = STATUS_BEHIND,
                              .name = r->terms.name,
                              .cause = "unlisted",
@@ -318,13 +318,13 @@ static struct status_entry describe_unlisted(const struct follow_rule *r)
     if (lacks_item(r) &&
         continuation_find(r->all->core, r->terms.group, r->terms.by,
                           r->terms.name) == NULL) {
-        e.message = mem_printf(_("%s is not downloaded: %s"), name,
-                               _("it is no longer in the group's list"));
+        e.message = mem_printf(_("%s is not downloaded: %s"), name, why);
     } else {
         e.is_problem = misses_continuation(r);
-        e.message = mem_printf(_("Auto-download does not update %s: %s"), name,
-                               _("it is no longer in the group's list"));
+        e.message =
+            mem_printf(_("Auto-download does not update %s: %s"), name, why);
     }
+    free(why);
     free(name);
     return e;
 }
@@ -355,17 +355,13 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
  * only if it happens to many files. */
 static bool is_filed(const struct follow_item *i, enum obstacle obstacle)
 {
-    const struct catalog *k;
     const struct catalog_file *f;
-    char hash[CARD_HASH_SIZE];
 
     if (i->rule->terms.name != NULL ||
         !obstacle_has(obstacle, OBSTACLE_IS_WANTED)) {
         return false;
     }
-    k = filelist_loaded(i->rule->all->core->files, i->rule->terms.group);
-    hex_encode(i->request.hash, INDEX_HASH, hash);
-    f = k != NULL ? catalog_get(k, hash) : NULL;
+    f = local_copies_listed(&i->request);
     return f != NULL && !f->is_directory;
 }
 
@@ -609,9 +605,14 @@ bool follow_status_wants_all(struct core *c, const struct index_row *row)
 
 bool follow_status_names_item(struct core *c, const struct index_row *row)
 {
-    const struct follow_rule *r = first_rule(c);
-
-    return r != NULL && follow_rule_names_item(r->all, row);
+    for (const struct follow_rule *r = first_rule(c); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        if (is_stored(r) && r->terms.name != NULL &&
+            rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool follow_status_updates(struct core *c, const struct index_row *original)

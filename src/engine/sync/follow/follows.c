@@ -15,7 +15,6 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follow_listing.h"
-#include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follow_timing.h"
@@ -67,8 +66,9 @@ bool follows_has_item(const struct core *c, const struct listing *l)
     struct follow_rule *r = c->follows != NULL ? rule_for(c->follows, l) : NULL;
     const struct follow_item *i =
         r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
-    char *why =
-        i != NULL && !i->request.is_dirty ? follow_reason_of_item(i) : NULL;
+    char *why = i != NULL && !i->request.is_dirty
+                    ? local_copies_explain(&i->request)
+                    : NULL;
     const bool is_coming = r != NULL && why == NULL;
 
     free(why);

@@ -6,6 +6,7 @@
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_timing.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/follow/follows.h"
@@ -30,10 +31,7 @@
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/path_check/path_root.h"
 #include "engine/sync/path_check/path_survey.h"
-#include "engine/sync/follow/follow_lost.h"
-#include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/placement/rule_place.h"
-#include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
@@ -178,6 +176,11 @@ static void choose_original(struct follow_rule *r,
     }
 }
 
+static bool is_once(const struct pending_follow *p)
+{
+    return command_has(p->task.command, COMMAND_OPTION_ONCE);
+}
+
 static bool names_item(const struct pending_follow *p)
 {
     return p->item.name[0] != '\0';
@@ -202,7 +205,7 @@ static const struct follow_rule *find_model(const struct pending_follow *p,
 
 static enum request_source source_of(const struct pending_follow *p)
 {
-    if (p->start == NULL) {
+    if (!is_once(p)) {
         return SOURCE_RULE;
     }
     if (p->subtree != NULL) {
@@ -221,12 +224,14 @@ static struct follow_rule *make_rule(struct pending_follow *p,
         p->task.core->follows, group_key(g), group_name(g),
         names_item(p) ? p->item.by : NULL, names_item(p) ? p->item.name : NULL);
 
-    r->terms.directory = mem_strdup(
-        p->start != NULL ? path_survey_root(p->start) : p->directory);
+    r->terms.directory =
+        mem_strdup(is_once(p) ? path_survey_root(p->survey) : p->directory);
     r->terms.traits = request_source_traits(source_of(p));
-    r->request = follow_rule_is_once(r) ? command->request : 0;
-    r->terms.survey = p->start;
-    p->start = NULL;
+    if (is_once(p)) {
+        r->request = command->request;
+        r->terms.survey = p->survey;
+        p->survey = NULL;
+    }
     r->terms.subtree = p->subtree;
     p->subtree = NULL;
     if (r->terms.subtree != NULL) {
@@ -249,6 +254,20 @@ static struct follow_rule *make_rule(struct pending_follow *p,
 static bool is_accepted(const struct pending_follow *p)
 {
     return p->subtree != NULL && p->task.command->text != NULL;
+}
+
+static void refill_lost(struct follow_rule *r, const struct path_survey *survey)
+{
+    const struct tracked_copy *copy;
+
+    for (size_t n = 0; (copy = path_survey_tracked(survey, n)) != NULL; n++) {
+        struct index_row *row = local_copies_lost_row(r->all->core, copy);
+
+        if (row != NULL) {
+            local_copies_refill(
+                &follow_rule_item(r, row->by, row->name, true)->request, row);
+        }
+    }
 }
 
 static void begin_rule(struct pending_follow *p, const struct group *g)
@@ -276,8 +295,8 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     if (before != NULL) {
         follow_end_rule(before, 0, NULL);
     }
-    if (p->losses != NULL) {
-        follow_lost_forget(r, p->losses);
+    if (p->survey != NULL) {
+        refill_lost(r, p->survey);
     }
     if (r->terms.name != NULL) {
         removed_items_set(c, group_roster(g)->group, r->terms.by, r->terms.name,
@@ -305,8 +324,8 @@ static void on_examined(void *task)
         task_end(&p->task, P2P_EACCES, _("you are not in its group"));
     } else if (p->refusal.code != 0) {
         task_end(&p->task, p->refusal.code, p->refusal.text);
-    } else if (p->moves != NULL &&
-               follow_moved_take_over(c->follows, p->moves, &e) < 0) {
+    } else if (p->survey != NULL &&
+               local_copies_take_over(c, p->survey, &e) < 0) {
         task_end(&p->task, e.code, e.text);
     } else {
         begin_rule(p, g);
@@ -331,9 +350,9 @@ static void examine_work(void *task)
 {
     struct pending_follow *p = task;
 
-    if (p->start != NULL) {
-        path_survey_run(p->start, p->db);
-        removed_items_survey(p->db, p->start);
+    if (is_once(p)) {
+        path_survey_run(p->survey, p->db);
+        removed_items_survey(p->db, p->survey);
         if (p->original != NULL && !names_original(p)) {
             p->refusal = (struct err){0}; /* it makes a secondary copy */
         }
@@ -344,11 +363,25 @@ static void examine_work(void *task)
                                  &p->refusal) < 0) {
         return;
     }
-    follow_lost_search(p->losses, p->db);
-    if (p->moves != NULL) {
-        follow_moved_search(p->moves, p->db,
+    path_survey_run_tracked(p->survey, p->db,
                             command_has(p->task.command, COMMAND_OPTION_ADOPT));
-    }
+}
+
+static struct path_survey *list_downloads(struct pending_follow *p,
+                                          const struct group *g)
+{
+    struct rule_terms scope = {.core = p->task.core,
+                               .traits = request_source_traits(SOURCE_RULE),
+                               .key = mem_strdup(group_key(g)),
+                               .group = mem_strdup(group_name(g)),
+                               .by = names_item(p) ? p->item.by : NULL,
+                               .name = names_item(p) ? p->item.name : NULL,
+                               .directory = p->directory};
+    struct path_survey *survey = local_copies_list_downloads(&scope);
+
+    free(scope.key);
+    free(scope.group);
+    return survey;
 }
 
 static struct path_survey *list_places(const struct pending_follow *p,
@@ -396,17 +429,8 @@ static void examine_directory(void *task)
     }
     respell_directory(&p->directory, find_model(p, g));
     p->db = profile_db(p->task.core->profile);
-    if (command_has(p->task.command, COMMAND_OPTION_ONCE)) {
-        p->start = list_places(p, g);
-    } else if (p->has_into) {
-        p->moves =
-            follow_moved_list(p->task.core->follows, group_name(g),
-                              names_item(p) ? &p->item : NULL, p->directory);
-        p->losses =
-            follow_lost_list(p->task.core->follows, group_name(g),
-                             names_item(p) ? &p->item : NULL, p->directory);
-    }
-    if (p->start != NULL || p->losses != NULL) {
+    if (is_once(p) || p->has_into) {
+        p->survey = is_once(p) ? list_places(p, g) : list_downloads(p, g);
         task_read(&p->task, DISK_NORMAL, examine_work, on_examined);
     } else {
         on_examined(p);
@@ -464,9 +488,7 @@ static void pending_clear(void *pending)
 
     follow_continue_clear(p);
     selection_clear(&p->exclusions);
-    path_survey_free(p->start);
-    follow_moved_free(p->moves);
-    follow_lost_free(p->losses);
+    path_survey_free(p->survey);
     served_subtree_free(p->subtree);
     free(p->directory);
     free(p->usual);
@@ -476,7 +498,7 @@ static void pending_clear(void *pending)
 static const struct task_type follow_task = {
     .size = sizeof(struct pending_follow), .clear = pending_clear};
 
-static void ask_first_list(void *arg);
+static void ask_first_list(struct pending_follow *p);
 
 static void inherit_only(char **typed, const struct follow_rule *old)
 {
@@ -611,9 +633,8 @@ static void on_first_list(void *arg, int code, const char *text,
     task_free(&p->task);
 }
 
-static void ask_first_list(void *arg)
+static void ask_first_list(struct pending_follow *p)
 {
-    struct pending_follow *p = arg;
     const struct command *command = p->task.command;
 
     if (!task_resume(&p->task, 0, NULL)) {
@@ -627,6 +648,36 @@ static void ask_first_list(void *arg)
             p->task.core->files, command->group, command->name, on_first_list,
             p);
     }
+}
+
+/* Whether the command names the item of `row`, or another directory for it. */
+static bool is_concerned(const struct command *command,
+                         const struct index_row *row)
+{
+    return text_equal(command->name, row->name) ||
+           (command->path != NULL &&
+            local_copies_lies_elsewhere(row, command->path));
+}
+
+/* The monitor may not have noticed yet that the user has moved a copy. */
+static void check_next_copy(void *task, enum path_verdict verdict,
+                            const char *why)
+{
+    struct pending_follow *p = task;
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
+    struct index_row *row;
+
+    (void)verdict;
+    (void)why;
+    while (!c->is_stopping &&
+           (row = index_next(c->index, command->group, &p->cursor)) != NULL) {
+        if (is_concerned(command, row) && local_copies_needs_check(row)) {
+            path_look(c, row, check_next_copy, p);
+            return;
+        }
+    }
+    ask_first_list(p);
 }
 
 void follows_follow(struct core *c, const struct command *command)
@@ -645,8 +696,7 @@ void follows_follow(struct core *c, const struct command *command)
         p = task_new(c, command, &follow_task);
         p->has_into = command->path != NULL;
         p->usual = mem_strdup(core_download_dir(c, command->request));
-        follow_refill(c->follows, p->task.command->group, p->task.command->name,
-                      p->task.command->path, ask_first_list, p);
+        check_next_copy(p, PATH_HERE, NULL);
     }
 }
 

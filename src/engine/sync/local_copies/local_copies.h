@@ -29,9 +29,10 @@ struct item_record;
 struct listing;
 struct manifest;
 struct open_request;
-struct path_search;
+struct path_survey;
 struct row_file;
 struct storage_stamp;
+struct tracked_copy;
 struct transfer;
 
 /* Open it after the pool of transfers. Loading reads the stored copies and
@@ -135,10 +136,33 @@ bool local_copies_is_job_copy(const struct rule_terms *terms,
 bool local_copies_lies_elsewhere(const struct index_row *row,
                                  const char *directory);
 
-/* Let the copies that these searches have found take over as main copies. If
- * one of them may not, none does, and the result is an error code. */
-int local_copies_take_over(struct core *c, const struct path_search *searches,
-                           size_t count, struct err *e);
+/* Whether `terms` are a stored rule's for a whole group, which leaves this item
+ * to a stored rule that names it. */
+bool local_copies_yields(const struct rule_terms *terms, const char *by,
+                         const char *name);
+
+/* Whether the path of the main copy `row` is checked before a rule begins. */
+bool local_copies_needs_check(const struct index_row *row);
+
+/* For `follow --into`: returns a survey of the downloads that may have been
+ * moved to that directory, or lost. `scope` needs only its core, traits, group,
+ * item and directory. */
+struct path_survey *local_copies_list_downloads(const struct rule_terms *scope);
+
+/* Let the copies that it has found take over as main copies. If one of them may
+ * not, none does, and the result is an error code. */
+int local_copies_take_over(struct core *c, const struct path_survey *survey,
+                           struct err *e);
+
+/* After that: the row of a copy that is to be downloaded again, or NULL. */
+struct index_row *local_copies_lost_row(struct core *c,
+                                        const struct tracked_copy *tracked);
+
+/* Another disk is mounted at the `directory` of stored rules. Has the files
+ * that it lacks downloaded again, and then calls `then`, early if the engine
+ * stops. `directory` is borrowed until then. */
+void local_copies_fill_disk(struct core *c, const char *directory,
+                            void (*then)(void *arg), void *arg);
 
 /* Whether a command's rule may add files to the selection of this open copy. */
 bool local_copies_may_widen(const struct rule_terms *terms,
@@ -173,9 +197,6 @@ void local_copies_postpone(struct rule_request *q);
 /* A piece has arrived that it had long waited for. */
 void local_copies_note_progress(struct rule_request *q);
 
-/* End the backoff of a request that has failed. */
-void local_copies_retry_now(struct rule_request *q);
-
 /* Rules run unattended, so a failed transfer is resumed: with exponential
  * backoff, or for a command a single time. Returns when to call this again,
  * which is the present if it has resumed one, or INT64_MAX. */
@@ -196,6 +217,15 @@ const struct index_row *local_copies_active_row(const struct core *c,
 /* With OBSTACLE_DOWNLOAD: whether that is running or merely queued, as opposed
  * to stalled. */
 bool local_copies_is_moving(const struct rule_request *q);
+
+/* Why the item is not up to date, or NULL if nothing holds it up; free(). */
+char *local_copies_explain(const struct rule_request *q);
+
+/* The item's name as an operand for a suggested command line; free(). */
+char *local_copies_operand(const struct rule_request *q);
+
+/* The catalog's entry for the request's version, or NULL. */
+const struct catalog_file *local_copies_listed(const struct rule_request *q);
 
 /* The number of checks of paths that requests still wait for. */
 size_t local_copies_count_looks(struct core *c);

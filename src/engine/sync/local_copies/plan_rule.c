@@ -342,6 +342,8 @@ static void act(struct rule_planning *p, enum obstacle verdict)
         return;
     } else if (verdict == OBSTACLE_IN_PROGRESS) {
         download_when_due(p);
+    } else if (verdict == OBSTACLE_REMOVED && p->facts->is_canceled) {
+        take(p, RULE_FINISH);
     } else {
         await(p, verdict,
               verdict == OBSTACLE_OVER_MAX ? ALARM_ROOM : ALARM_DISK);
@@ -399,12 +401,52 @@ struct rule_step plan_rule(const struct rule_facts *f)
     if (follows_move(&p) || awaits_opening(&p) || checks_directory(&p)) {
         return p.step;
     }
-    if (f->needs_look) {
+    if (f->is_declined && f->has_successor) {
+        take(&p, RULE_FINISH);
+    } else if (f->needs_look) {
         take(&p, RULE_CHECK_PATH);
     } else {
         judge(&p);
     }
     return p.step;
+}
+
+/* ---- A repeated command ------------------------------------------------- */
+
+/* A withdrawn item cannot be downloaded again, and a pause comes first. */
+bool plan_rule_may_refill(const struct followed_copy *copy)
+{
+    return !copy->is_original && !copy->is_unlisted && !is_paused_by_user(copy);
+}
+
+/* A rule does not use a download whose item has an original here. */
+bool plan_rule_may_move(const struct followed_copy *copy, bool has_original)
+{
+    return copy->is_elsewhere && !copy->is_unlisted && !has_original;
+}
+
+bool plan_rule_checks(const struct followed_copy *copy)
+{
+    const bool awaits_update = copy->is_retired && copy->is_replaced;
+
+    return !copy->is_original && (!copy->is_paused || awaits_update);
+}
+
+/* The user did not delete what the new disk lacks. A folder without any valid
+ * piece is not the copy at all. */
+enum new_disk_step plan_rule_new_disk(const struct new_disk_facts *f)
+{
+    if (f->verdict != PATH_LACKS_FILES || f->was_partial) {
+        return path_verdict_is_missing(f->verdict) ? NEW_DISK_FORGET
+                                                   : NEW_DISK_DONE;
+    }
+    if (!f->is_settled) {
+        return NEW_DISK_WAIT;
+    }
+    if (f->is_restored) {
+        return NEW_DISK_DONE;
+    }
+    return f->has_pieces ? NEW_DISK_RESTORE : NEW_DISK_FORGET;
 }
 
 const char *plan_rule_name(enum rule_step_kind kind)

@@ -9,6 +9,7 @@
 
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/obstacle/obstacle.h"
+#include "engine/sync/path_check/path_verdict.h"
 
 /* Why a request cannot go on; each has its own message. */
 enum rule_flaw {
@@ -33,6 +34,7 @@ struct followed_copy {
     bool exists, is_newest;
     bool is_main, is_original, is_folder, is_partial;
     bool is_incomplete, is_paused, is_retired, is_withdrawn;
+    bool is_replaced, is_unlisted; /* its version; its whole item */
     bool is_away, is_unmounted, is_forbidden;
     bool is_open, cannot_open, is_opening, is_checking, is_going;
     bool may_update;   /* it is an original that this rule may update */
@@ -69,8 +71,10 @@ struct rule_facts {
 
     bool has_job_copy; /* the main copy was made for another directory */
     bool job_copy_is_used;
-    bool is_pending;  /* somebody's download of this version waits to begin */
-    bool is_declined; /* the user has removed the item */
+    bool is_pending;    /* somebody's download of this version waits to begin */
+    bool is_declined;   /* the user has removed the item */
+    bool is_canceled;   /* while the rule's command waited for it */
+    bool has_successor; /* another member continues the item */
     uint64_t cost, room; /* bytes needed, and bytes left under --max */
 
     /* The request, and the results of its earlier steps. */
@@ -126,6 +130,36 @@ struct rule_step plan_rule(const struct rule_facts *f);
 
 /* Whether the rule looks for the missing copy in its own directory. */
 bool plan_rule_seeks(const struct rule_facts *f);
+
+/* ---- When the user repeats a stored rule's command ---- */
+
+/* Whether this main copy is downloaded again if it has vanished together with
+ * its directory. */
+bool plan_rule_may_refill(const struct followed_copy *copy);
+
+/* Whether a copy in the rule's directory may take over from it. */
+bool plan_rule_may_move(const struct followed_copy *copy, bool has_original);
+
+/* Whether its path is checked before the rule begins or accepts a new disk. */
+bool plan_rule_checks(const struct followed_copy *copy);
+
+/* A checked copy, on a disk that has replaced the rule's. */
+struct new_disk_facts {
+    enum path_verdict verdict;
+    bool was_partial; /* at the time of the verdict */
+    bool is_settled;  /* it has been opened and checked since the last step */
+    bool has_pieces;  /* valid ones, at its path */
+    bool is_restored; /* by an earlier step */
+};
+
+enum new_disk_step {
+    NEW_DISK_DONE,
+    NEW_DISK_WAIT, /* until it is settled */
+    NEW_DISK_FORGET,
+    NEW_DISK_RESTORE,
+};
+
+enum new_disk_step plan_rule_new_disk(const struct new_disk_facts *f);
 
 /* For logs, such as "forget the lost copy". */
 const char *plan_rule_name(enum rule_step_kind kind);

@@ -121,33 +121,6 @@ static void find_own_copy(struct rule_pass *pass, const struct index_row *same,
 
 /* ---- The copy ----------------------------------------------------------- */
 
-static void describe_row(const struct rule_pass *pass,
-                         struct followed_copy *copy)
-{
-    const struct index_row *row = pass->copy;
-    const struct transfer *t = row->transfer;
-
-    copy->exists = true;
-    copy->is_main = row->role == INDEX_MAIN;
-    copy->is_original = row->is_original;
-    copy->is_folder = row->is_directory;
-    copy->is_partial = row->is_partial;
-    copy->is_incomplete = row->state == INDEX_INCOMPLETE;
-    copy->is_paused = row->is_paused;
-    copy->is_retired = row->is_retired;
-    copy->is_withdrawn = row->is_withdrawn;
-    copy->is_away = row->is_away;
-    copy->is_unmounted = row->is_unmounted;
-    copy->is_forbidden = transfer_is_forbidden(t);
-    copy->is_open = t != NULL;
-    copy->cannot_open = pass->cannot_open;
-    copy->is_opening = t != NULL && transfer_is_opening(t);
-    copy->is_going = transfer_is_going(t);
-    copy->is_awaited = transfer_choice_is_awaited(t);
-    copy->is_elsewhere =
-        local_copies_lies_elsewhere(row, pass->request->terms->directory);
-}
-
 static bool is_lost_for_command(const struct rule_request *q,
                                 const struct index_row *row)
 {
@@ -366,6 +339,8 @@ static void describe_request(const struct rule_pass *pass, struct rule_facts *f)
         q->obstacle == OBSTACLE_IN_PROGRESS ? now_ms - q->since_ms : 0;
     f->is_retry_due = q->obstacle == OBSTACLE_FAILED && q->due_ms <= now_ms;
     f->needs_selection = q->needs_selection && !f->traits->widens_selection;
+    f->is_canceled = pass->inputs->is_removed;
+    f->has_successor = pass->inputs->has_successor;
     f->was_behind = pass->inputs->was_behind;
     f->copy.makes_progress =
         (f->is_retry_due || f->copy.is_awaited) && local_copies_is_moving(q);
@@ -388,7 +363,8 @@ void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out)
         find_main_copy(pass, same, &out->copy);
     }
     if (pass->copy != NULL) {
-        describe_row(pass, &out->copy);
+        rule_target_describe(pass->copy, q->terms->directory, &out->copy);
+        out->copy.cannot_open = pass->cannot_open;
         inspect(pass, out);
     }
     if (pass->copy != NULL) {
@@ -402,5 +378,5 @@ void rule_facts_gather(struct rule_pass *pass, struct rule_facts *out)
     describe_listing(pass, out);
     weigh(pass, out);
     describe_request(pass, out);
-    out->is_declined = q->is_declined = pass->copy == NULL && is_declined(pass);
+    out->is_declined = pass->copy == NULL && is_declined(pass);
 }

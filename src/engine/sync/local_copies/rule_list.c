@@ -80,3 +80,15 @@ const struct rule_terms *rule_list_find_stored(const struct local_copies *all,
     }
     return of_group;
 }
+
+bool local_copies_yields(const struct rule_terms *terms, const char *by,
+                         const char *name)
+{
+    const struct rule_terms *stored;
+
+    if (terms->name != NULL || !terms->traits->is_standing) {
+        return false;
+    }
+    stored = rule_list_find_stored(terms->core->local_copies, terms, by, name);
+    return stored != NULL && stored->name != NULL;
+}

@@ -69,7 +69,6 @@ struct rule_request {
     int64_t since_ms; /* when its download became wanted */
     bool is_dirty;
     bool awaits_turn; /* it is due only on fresh counts of copies */
-    bool is_declined; /* it has no copy, because the user has removed that */
     bool is_skipped;  /* the selection excludes this whole version */
 
     /* The rule sets these, and they are cleared once they have had effect. */
@@ -102,7 +101,8 @@ struct rule_inputs {
     bool has_turn;
     /* A file that a screen has asked for was removed, or paused. */
     bool is_removed, is_paused;
-    bool was_behind; /* in an earlier run */
+    bool was_behind;    /* in an earlier run */
+    bool has_successor; /* its author has left, and a member continues it */
 };
 
 #endif /* P2P_ENGINE_RULE_REQUEST_H */

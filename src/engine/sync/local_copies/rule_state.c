@@ -90,7 +90,7 @@ void rule_state_fail(struct rule_request *q, const char *why)
     timer_start(q->terms->wake, 0);
 }
 
-void local_copies_retry_now(struct rule_request *q)
+void rule_state_retry_now(struct rule_request *q)
 {
     if (q->obstacle == OBSTACLE_FAILED) {
         q->retry.failures = 0;

@@ -28,4 +28,7 @@ struct rule_request *rule_state_next(const struct local_copies *all,
                                      const struct index_row *row,
                                      const struct rule_request *after);
 
+/* End the backoff of a request that has failed. */
+void rule_state_retry_now(struct rule_request *q);
+
 #endif /* P2P_ENGINE_RULE_STATE_H */

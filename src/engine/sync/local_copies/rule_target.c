@@ -11,14 +11,17 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/plan_rule.h"
 #include "engine/sync/local_copies/rule_list.h"
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/placement/job_mark.h"
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/transfer/copy_describe.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "trust/listing.h"
 #include "util/hex.h"
@@ -241,4 +244,31 @@ bool local_copies_lies_elsewhere(const struct index_row *row,
     return !row->is_original &&
            (row->is_directory ? strcmp(row->directory, directory) != 0
                               : !mounts_is_below(row->directory, directory));
+}
+
+void rule_target_describe(const struct index_row *row, const char *directory,
+                          struct followed_copy *copy)
+{
+    const struct transfer *t = row->transfer;
+
+    copy->exists = true;
+    copy->is_main = row->role == INDEX_MAIN;
+    copy->is_original = row->is_original;
+    copy->is_folder = row->is_directory;
+    copy->is_partial = row->is_partial;
+    copy->is_incomplete = row->state == INDEX_INCOMPLETE;
+    copy->is_paused = row->is_paused;
+    copy->is_retired = row->is_retired;
+    copy->is_withdrawn = row->is_withdrawn;
+    copy->is_replaced = row->wish == INDEX_NEWEST;
+    copy->is_unlisted = row->wish == INDEX_NOT_WANTED;
+    copy->is_away = row->is_away;
+    copy->is_unmounted = row->is_unmounted;
+    copy->is_forbidden = transfer_is_forbidden(t);
+    copy->is_open = t != NULL;
+    copy->is_opening = t != NULL && transfer_is_opening(t);
+    copy->is_going = transfer_is_going(t);
+    copy->is_awaited = transfer_choice_is_awaited(t);
+    copy->is_elsewhere =
+        directory != NULL && local_copies_lies_elsewhere(row, directory);
 }

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+struct followed_copy;
 struct index_row;
 struct listing;
 struct rule_request;
@@ -27,5 +28,9 @@ bool rule_target_has_rule_elsewhere(const struct rule_request *q);
 bool rule_target_is_secondary(const struct rule_request *q,
                               const struct listing *l,
                               const struct index_row *copy);
+
+/* Fills in what `row` itself says. `directory` is the rule's, or NULL. */
+void rule_target_describe(const struct index_row *row, const char *directory,
+                          struct followed_copy *copy);
 
 #endif /* P2P_ENGINE_RULE_TARGET_H */

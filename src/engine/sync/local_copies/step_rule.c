@@ -297,7 +297,6 @@ bool local_copies_plan(struct rule_request *q, const struct rule_inputs *inputs)
     if (memcmp(hash, q->hash, sizeof hash) != 0) {
         begin_version(q, hash);
     }
-    q->is_declined = false;
     if (q->is_skipped || q->download != NULL) {
         return false;
     }

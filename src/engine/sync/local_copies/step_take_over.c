@@ -21,10 +21,13 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/plan_rule.h"
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_state.h"
+#include "engine/sync/local_copies/rule_target.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/path_check/path_search.h"
+#include "engine/sync/path_check/path_survey.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/placement/rule_place.h"
 #include "engine/sync/transfer/filelist.h"
@@ -135,24 +138,84 @@ static void take_over(struct core *c, struct index_row *row,
     local_copies_demote(c, row);
 }
 
-int local_copies_take_over(struct core *c, const struct path_search *searches,
-                           size_t count, struct err *e)
-{
-    for (size_t n = 0; n < count; n++) {
-        const struct index_row *row = find_replaced(c, &searches[n]);
+/* ---- For `follow --into` ------------------------------------------------ */
 
-        if (row != NULL && check_move(c, row, &searches[n], e) < 0) {
+static bool is_left_to(const struct rule_terms *scope,
+                       const struct index_row *row)
+{
+    if (row->pending != NULL) {
+        return false;
+    }
+    return scope->name != NULL
+               ? rule_terms_cover(scope, row->group_id, row->by, row->name)
+               : !local_copies_yields(scope, row->by, row->name);
+}
+
+static bool has_original(struct index *x, const struct index_row *row)
+{
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    return index_main(x, &l, INDEX_ORIGINAL) != NULL;
+}
+
+struct path_survey *local_copies_list_downloads(const struct rule_terms *scope)
+{
+    struct index *x = scope->core->index;
+    struct path_survey *survey = path_survey_new(scope->directory);
+    const struct index_row *row;
+
+    for (size_t at = 0; (row = index_next(x, scope->group, &at)) != NULL;) {
+        struct followed_copy copy = {0};
+        bool may_move;
+
+        if (!is_left_to(scope, row)) {
+            continue;
+        }
+        rule_target_describe(row, scope->directory, &copy);
+        may_move = plan_rule_may_move(&copy, has_original(x, row));
+        if (may_move || plan_rule_may_refill(&copy)) {
+            path_survey_track(survey, row, may_move);
+        }
+    }
+    return survey;
+}
+
+int local_copies_take_over(struct core *c, const struct path_survey *survey,
+                           struct err *e)
+{
+    const struct tracked_copy *copy;
+
+    for (size_t n = 0; (copy = path_survey_tracked(survey, n)) != NULL; n++) {
+        const struct index_row *row = find_replaced(c, &copy->search);
+
+        if (row != NULL && check_move(c, row, &copy->search, e) < 0) {
             return e->code;
         }
     }
-    for (size_t n = 0; n < count; n++) {
-        struct index_row *row = find_replaced(c, &searches[n]);
+    for (size_t n = 0; (copy = path_survey_tracked(survey, n)) != NULL; n++) {
+        struct index_row *row = find_replaced(c, &copy->search);
 
         if (row != NULL) {
-            take_over(c, row, &searches[n]);
+            take_over(c, row, &copy->search);
         }
     }
     return 0;
+}
+
+/* A copy that was found at a new place has lost the main role. */
+struct index_row *local_copies_lost_row(struct core *c,
+                                        const struct tracked_copy *tracked)
+{
+    struct index_row *row = index_find(c->index, &tracked->search.key);
+    struct followed_copy copy = {0};
+
+    if (row == NULL || !tracked->is_lost) {
+        return NULL;
+    }
+    rule_target_describe(row, NULL, &copy);
+    return copy.is_main && !copy.is_going && plan_rule_may_refill(&copy) ? row
+                                                                         : NULL;
 }
 
 /* ---- For a running rule ------------------------------------------------- */
@@ -196,7 +259,7 @@ static void search_done(void *arg)
     struct background_search *b = arg;
     const struct path_search *s = &b->search;
     struct core *c = b->core;
-    const struct index_row *row =
+    struct index_row *row =
         c->is_stopping ? NULL : index_find(c->index, &s->key);
     struct rule_request *q = NULL;
 
@@ -205,9 +268,10 @@ static void search_done(void *arg)
         q->move.searches++;
         local_copies_notify(q);
     }
-    if (row != NULL && row->is_away && s->found != NULL &&
-        !is_former_main(c, row, s)) {
-        (void)local_copies_take_over(c, s, 1, &(struct err){0});
+    if (row != NULL && row->is_away && find_replaced(c, s) != NULL &&
+        !is_former_main(c, row, s) &&
+        check_move(c, row, s, &(struct err){0}) == 0) {
+        take_over(c, row, s);
     }
     search_free(b);
 }

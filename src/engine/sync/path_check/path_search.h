@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* path_search: looks below a rule's directory for a copy that the user has
  * moved or copied there, and compares it with the copy at the old place. It
- * changes nothing; follow_moved.h acts on the result. */
+ * changes nothing; step_take_over.h acts on the result. */
 #ifndef P2P_ENGINE_PATH_SEARCH_H
 #define P2P_ENGINE_PATH_SEARCH_H
 

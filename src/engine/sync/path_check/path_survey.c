@@ -15,6 +15,7 @@
 #include <sys/param.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
@@ -40,6 +41,8 @@ struct path_survey {
     struct known_directory *own; /* the entry of `root`, after the scan */
     struct map *known;           /* path -> struct known_directory */
     struct map *files;           /* a set of paths that exist */
+    struct tracked_copy *tracked;
+    size_t tracked_count;
 };
 
 struct path_survey *path_survey_new(const char *root)
@@ -52,12 +55,17 @@ struct path_survey *path_survey_new(const char *root)
 
 void path_survey_free(struct path_survey *s)
 {
-    if (s != NULL) {
-        map_free(s->known, free);
-        map_free(s->files, NULL);
-        free(s->root);
-        free(s);
+    if (s == NULL) {
+        return;
     }
+    for (size_t n = 0; n < s->tracked_count; n++) {
+        path_search_close(&s->tracked[n].search);
+    }
+    free(s->tracked);
+    map_free(s->known, free);
+    map_free(s->files, NULL);
+    free(s->root);
+    free(s);
 }
 
 static struct known_directory *add(struct path_survey *s, const char *path)
@@ -90,6 +98,32 @@ void path_survey_add_copy(struct path_survey *s, const struct index_row *row)
 void path_survey_add_directory(struct path_survey *s, const char *path)
 {
     (void)add(s, path);
+}
+
+void path_survey_track(struct path_survey *s, const struct index_row *row,
+                       bool is_sought)
+{
+    struct tracked_copy *copy;
+
+    s->tracked = mem_resize(s->tracked, s->tracked_count + 1, sizeof *copy);
+    copy = &s->tracked[s->tracked_count++];
+    *copy =
+        (struct tracked_copy){.is_sought = is_sought,
+                              .is_unfinished = row->state == INDEX_INCOMPLETE,
+                              .arrival_ns = path_directory_arrival_ns(row)};
+    path_search_init(&copy->search, row);
+}
+
+/* The verdict on a missing copy that came to the directory `k` at `ns`. */
+static enum path_verdict judge(const struct known_directory *k, int64_t ns)
+{
+    struct path_evidence facts = {.presence = PRESENCE_MISSING,
+                                  .arrival_ns = ns};
+
+    if (k != NULL) {
+        facts.directory = k->facts;
+    }
+    return path_verdict(&facts);
 }
 
 /* ---- On a worker --------------------------------------------------------- */
@@ -200,6 +234,51 @@ void path_survey_run(struct path_survey *s, struct profiledb *db)
     note_swap(s->own, db);
 }
 
+static bool is_missing(const struct tracked_copy *copy, struct profiledb *db)
+{
+    const struct path_search *at = &copy->search;
+
+    return place_is_missing(db, at->directory, at->name,
+                            copy->is_unfinished ? at->staging : NULL);
+}
+
+static bool is_lost(struct path_survey *s, const struct tracked_copy *copy,
+                    struct profiledb *db)
+{
+    struct known_directory *k;
+
+    if (mounts_is_below(copy->search.directory, s->root)) {
+        return path_verdict_is_lost(judge(s->own, copy->arrival_ns)) &&
+               is_missing(copy, db);
+    }
+    if (!is_missing(copy, db)) {
+        return false; /* its disk may hang */
+    }
+    k = add(s, copy->search.directory);
+    k->facts = path_directory_examine(k->path, false);
+    return path_verdict_is_lost(judge(k, copy->arrival_ns));
+}
+
+void path_survey_run_tracked(struct path_survey *s, struct profiledb *db,
+                             bool adopts)
+{
+    const bool has_disk =
+        path_root_check_disk(db, s->root, &(struct err){0}) == 0;
+
+    s->own = add(s, s->root);
+    if (has_disk) {
+        s->own->facts = path_directory_examine(s->root, false);
+    }
+    for (size_t n = 0; n < s->tracked_count && !disk_is_ending(); n++) {
+        struct tracked_copy *copy = &s->tracked[n];
+
+        copy->is_lost = has_disk && is_lost(s, copy, db);
+        if (copy->is_sought) {
+            path_search_run(&copy->search, db, s->root, adopts);
+        }
+    }
+}
+
 void path_survey_find_file(struct path_survey *s, const char *path)
 {
     struct stat st;
@@ -219,6 +298,12 @@ const char *path_survey_root(const struct path_survey *s)
     return s->root;
 }
 
+const struct tracked_copy *path_survey_tracked(const struct path_survey *s,
+                                               size_t n)
+{
+    return n < s->tracked_count ? &s->tracked[n] : NULL;
+}
+
 void path_survey_note_file(struct path_survey *s, const char *path, bool exists)
 {
     if (exists) {
@@ -226,17 +311,6 @@ void path_survey_note_file(struct path_survey *s, const char *path, bool exists)
     } else {
         (void)map_remove_text(s->files, path);
     }
-}
-
-static enum path_verdict judge(const struct known_directory *k, int64_t ns)
-{
-    struct path_evidence facts = {.presence = PRESENCE_MISSING,
-                                  .arrival_ns = ns};
-
-    if (k != NULL) {
-        facts.directory = k->facts;
-    }
-    return path_verdict(&facts);
 }
 
 enum path_verdict path_survey_judge_file(const struct path_survey *s,

@@ -6,8 +6,10 @@
 #define P2P_ENGINE_PATH_SURVEY_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
+#include "engine/sync/path_check/path_search.h"
 #include "engine/sync/path_check/path_verdict.h"
 
 struct index_row;
@@ -25,6 +27,31 @@ void path_survey_add_directory(struct path_survey *s, const char *path);
 
 /* Blocks. Nothing counts as gone while the root's disk is missing. */
 void path_survey_run(struct path_survey *s, struct profiledb *db);
+
+/* ---- For a stored rule, instead of the three above ---- */
+
+struct tracked_copy {
+    struct path_search search; /* it is run only with `is_sought` */
+    bool is_sought;
+    bool is_unfinished;
+    int64_t arrival_ns;
+    /* It has vanished together with its directory. The root counts for all
+     * copies below it. */
+    bool is_lost;
+};
+
+/* Find out whether `row` is lost, and with `is_sought` whether the root has a
+ * copy of it. */
+void path_survey_track(struct path_survey *s, const struct index_row *row,
+                       bool is_sought);
+
+/* Blocks. `adopts` is that of path_search_run(). */
+void path_survey_run_tracked(struct path_survey *s, struct profiledb *db,
+                             bool adopts);
+
+/* Returns the tracked copy with this index, or NULL after the last. */
+const struct tracked_copy *path_survey_tracked(const struct path_survey *s,
+                                               size_t n);
 
 /* ---- After the run ---- */
 
