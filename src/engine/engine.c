@@ -48,6 +48,7 @@
 #include "engine/peers/swarm/swarm.h"
 #include "engine/peers/trunk/dialer.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/follow/once_result.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/lookup/inquiry.h"
@@ -392,6 +393,7 @@ static void *engine_thread(void *arg)
     group_load_all(&e->core);
     local_copies_load(&e->core, e->check_days);
     follows_open(&e->core, engine_show_lists);
+    once_result_load(&e->core);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
     oldfiles_finish(&e->core);

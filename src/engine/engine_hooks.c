@@ -42,6 +42,7 @@
 #include "engine/push.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/follow/once_result.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
@@ -349,6 +350,7 @@ static void on_group_lost(struct core *c, const char *group)
 {
     weblinks_group_lost(c);
     status_note_group_lost(c, group);
+    once_result_end_group(c, group);
     follow_end_group(c, group);
     local_copies_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);

@@ -46,6 +46,7 @@
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/groupfinder.h"
 #include "engine/operands.h"
+#include "engine/sync/follow/follow_command.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/mirror/mirrors.h"
@@ -215,7 +216,7 @@ static const struct command_row {
     [COMMAND_SERVE] = {path_check_run, NEEDS_LOGIN,
                        TRAIT_OWN_PATH | TRAIT_AWAITS_DISK},
     [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
-    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN,
+    [COMMAND_FOLLOW] = {follow_command_run, NEEDS_LOGIN,
                         TRAIT_MAIN_ONLY | TRAIT_DOWNLOADS},
     [COMMAND_UNFOLLOW] = {follows_unfollow, NEEDS_ENGINE},
     [COMMAND_FOLLOWS] = {follows_list, NEEDS_ENGINE},

@@ -17,6 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/update/dedup_sources.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/follow/once_result.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"
@@ -132,6 +133,7 @@ static void start_engine(struct core *c)
     local_copies_load(c, 0);
     places_note_start(c->index);
     follows_open(c, ignore_core);
+    once_result_load(c);
     mirrors_load(c->mirrors);
     if (world->sends_all) {
         sim_status_open(c);

@@ -16,6 +16,8 @@
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/front/web/weblisten.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_accepted.h"
+#include "engine/sync/follow/follow_command.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/path_check/path_look.h"
@@ -143,15 +145,16 @@ bool follows_has_any(const struct core *c)
     return false;
 }
 
-const char *follows_tree_of(const struct core *c, const struct index_row *row)
+const char *follow_accepted_directory(const struct core *c,
+                                      const struct index_row *row)
 {
     (void)c;
     (void)row;
     return NULL;
 }
 
-void follows_get_directory(struct core *c, const struct command *command,
-                           const char *prefix, const char *path)
+void follow_command_get_directory(struct core *c, const struct command *command,
+                                  const char *prefix, const char *path)
 {
     (void)c;
     (void)command;

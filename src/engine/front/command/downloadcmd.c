@@ -12,7 +12,8 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/follow/follows.h"
+#include "engine/sync/follow/follow_accepted.h"
+#include "engine/sync/follow/follow_command.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/transfer/filelist.h"
@@ -129,7 +130,7 @@ static void place(struct core *c, const struct command *command,
 static void on_resolved(struct task *t, const struct served_directory *d)
 {
     if (d != NULL) {
-        follows_get_directory(t->core, t->command, d->prefix, d->path);
+        follow_command_get_directory(t->core, t->command, d->prefix, d->path);
     } else {
         place(t->core, t->command, NULL);
     }
@@ -164,7 +165,7 @@ find_repeated(struct core *c, const struct command *command, const char *name)
     one.name = mem_strdup(name);
     row = local_copies_find_pending(c, &one);
     free(one.name);
-    return follows_tree_of(c, row) != NULL ? row : NULL;
+    return follow_accepted_directory(c, row) != NULL ? row : NULL;
 }
 
 static void repeat(struct core *c, const struct command *command,
@@ -172,10 +173,10 @@ static void repeat(struct core *c, const struct command *command,
 {
     struct command *again = command_copy(command);
 
-    mem_set_string(&again->path, follows_tree_of(c, row));
+    mem_set_string(&again->path, follow_accepted_directory(c, row));
     mem_set_string(&again->names, command->name);
     mem_set_string(&again->text, "");
-    follows_get_directory(c, again, again->text, NULL);
+    follow_command_get_directory(c, again, again->text, NULL);
     command_free(again);
 }
 
@@ -313,7 +314,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
                    _("download_file needs a group and a file"));
     } else if (has_prefix(command)) {
         if (!core_refuse_without_tracker(c, command->request)) {
-            follows_get_directory(c, command, command->text, NULL);
+            follow_command_get_directory(c, command, command->text, NULL);
         }
     } else if (is_many) {
         if (!core_refuse_without_tracker(c, command->request)) {

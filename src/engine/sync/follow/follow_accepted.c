@@ -15,7 +15,6 @@
 #include "crypto/random.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -30,16 +29,10 @@
 
 enum { ID_BYTES = 8 };
 
-struct accepted_file {
-    bool is_paused, is_removed;
-};
-
 struct follow_accepted {
     char id[2 * ID_BYTES + 1];
-    struct map *files; /* key in profile.db -> struct accepted_file */
-    unsigned count;    /* the files that were asked for */
+    unsigned count; /* the files that were asked for */
     bool adopts;
-    bool is_canceled;
 };
 
 static struct profiledb *db_of(const struct follows *all)
@@ -47,49 +40,18 @@ static struct profiledb *db_of(const struct follows *all)
     return profile_db(all->core->profile);
 }
 
-static char *file_key(const struct follow_accepted *a, const char *by,
-                      const char *name)
+void follow_accepted_store_file(const struct follow_rule *r, const char *by,
+                                const char *name)
 {
-    return mem_printf("file %s %s/%s", a->id, by, name);
-}
+    const struct wanted_file *file = follow_rule_wanted(r, by, name);
+    char *key = mem_printf("file %s %s/%s", r->accepted->id, by, name);
 
-static struct accepted_file *find(const struct follow_rule *r, const char *by,
-                                  const char *name)
-{
-    char *key = r->accepted != NULL ? file_key(r->accepted, by, name) : NULL;
-    struct accepted_file *f =
-        key != NULL ? map_get_text(r->accepted->files, key) : NULL;
-
-    free(key);
-    return f;
-}
-
-static struct accepted_file *find_row(const struct follow_rule *r,
-                                      const struct index_row *row)
-{
-    return r->accepted != NULL &&
-                   mounts_is_below(row->directory, r->terms.directory) &&
-                   rule_terms_cover(&r->terms, row->group_id, row->by,
-                                    row->name)
-               ? find(r, row->by, row->name)
-               : NULL;
-}
-
-static void set_file(struct follow_rule *r, const char *key, bool is_paused)
-{
-    const struct accepted_file f = {.is_paused = is_paused};
-
-    free(map_put_text(r->accepted->files, key, mem_dup(&f, sizeof f)));
-}
-
-static void store_file(struct follow_rule *r, const char *by, const char *name,
-                       bool is_paused)
-{
-    char *key = file_key(r->accepted, by, name);
-
-    set_file(r, key, is_paused);
-    profiledb_put(db_of(r->all), PROFILEDB_FOLLOWS, key, strlen(key), "p",
-                  is_paused ? 1 : 0);
+    if (file != NULL) {
+        profiledb_put(db_of(r->all), PROFILEDB_FOLLOWS, key, strlen(key), "p",
+                      file->is_paused ? 1 : 0);
+    } else {
+        profiledb_delete(db_of(r->all), PROFILEDB_FOLLOWS, key, strlen(key));
+    }
     free(key);
 }
 
@@ -105,19 +67,11 @@ static void each_file(struct follows *all, const char *id,
 
 /* ---- Life --------------------------------------------------------------- */
 
-static struct follow_accepted *make(bool adopts)
+static void add_record(struct follow_rule *r, bool adopts)
 {
-    const struct follow_accepted a = {.files = map_new(), .adopts = adopts};
-
-    return mem_dup(&a, sizeof a);
-}
-
-void follow_accepted_free(struct follow_accepted *a)
-{
-    if (a != NULL) {
-        map_free(a->files, free);
-        free(a);
-    }
+    r->accepted = mem_calloc(1, sizeof *r->accepted);
+    r->accepted->adopts = adopts;
+    r->wanted = map_new();
 }
 
 static void store_rule(const struct follow_rule *r)
@@ -149,7 +103,7 @@ static void resume(const struct follow_rule *r, const char *name)
         row = index_named_copy(c->index, name, row);
     } while (row != NULL &&
              !(row->is_paused && row->state == INDEX_INCOMPLETE &&
-               follow_accepted_awaits(r, row)));
+               follow_rule_wanted_row(r, row) != NULL));
     if (row != NULL) {
         local_copies_resume(c, row);
     }
@@ -160,16 +114,17 @@ void follow_accepted_store(struct follow_rule *r, const struct catalog *k,
 {
     const struct catalog_file *f;
 
-    r->accepted = make(adopts);
+    add_record(r, adopts);
     random_hex(ID_BYTES, r->accepted->id);
     for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
         if (f->publisher != NULL &&
             served_subtree_covers(r->terms.subtree, f->by, f->name)) {
-            store_file(r, f->by, f->name, false);
+            follow_rule_want(r, f->by, f->name, false);
+            follow_accepted_store_file(r, f->by, f->name);
             resume(r, f->name);
         }
     }
-    r->accepted->count = (unsigned)map_count(r->accepted->files);
+    r->accepted->count = (unsigned)map_count(r->wanted);
     store_rule(r);
 }
 
@@ -203,8 +158,8 @@ static void load_file(void *rule, const struct profiledb_row *row)
     if (slash != NULL && slash - by < CARD_ID_SIZE) {
         struct follow_item *i;
 
-        set_file(r, key, row->size > 0);
         *slash = '\0';
+        follow_rule_want(r, by, slash + 1, row->size > 0);
         served_subtree_add(r->terms.subtree, by, slash + 1);
         i = follow_rule_item(r, by, slash + 1, true);
         local_copies_postpone(&i->request);
@@ -237,7 +192,7 @@ static bool read_rule(struct follows *all, const char *id,
     r->terms.subtree = served_subtree_new(prefix, NULL);
     r->progress_ms = follow_rule_now_ms(r);
     r->needs_stored_list = true;
-    r->accepted = make(adopts);
+    add_record(r, adopts);
     r->accepted->count = (unsigned)count;
     memcpy(r->accepted->id, id, sizeof r->accepted->id);
     each_file(all, id, load_file, r);
@@ -265,76 +220,17 @@ void follow_accepted_load_all(struct follows *all)
                          load_rule, all);
 }
 
-/* ---- One file ----------------------------------------------------------- */
-
-bool follow_accepted_excludes(const struct follow_item *i)
+const char *follow_accepted_directory(const struct core *c,
+                                      const struct index_row *row)
 {
-    return i->rule->accepted != NULL &&
-           find(i->rule, i->request.by, i->name) == NULL;
-}
+    const struct follow_rule *r = TAILQ_FIRST(&c->follows->rules);
 
-void follow_accepted_finish(const struct follow_item *i)
-{
-    struct follow_accepted *a = i->rule->accepted;
-
-    if (a != NULL) {
-        char *key = file_key(a, i->request.by, i->name);
-
-        a->is_canceled |= follow_accepted_is_removed(i);
-        free(map_remove_text(a->files, key));
-        profiledb_delete(db_of(i->rule->all), PROFILEDB_FOLLOWS, key,
-                         strlen(key));
-        free(key);
+    for (; r != NULL && row != NULL; r = TAILQ_NEXT(r, link)) {
+        if (follow_rule_wanted_row(r, row) != NULL) {
+            return r->terms.directory;
+        }
     }
-}
-
-bool follow_accepted_awaits(const struct follow_rule *r,
-                            const struct index_row *row)
-{
-    return find_row(r, row) != NULL;
-}
-
-void follow_accepted_note_removal(struct follow_rule *r,
-                                  const struct index_row *row)
-{
-    struct accepted_file *f = find_row(r, row);
-
-    if (f != NULL) {
-        f->is_removed = true;
-    }
-}
-
-void follow_accepted_note_pause(struct follow_rule *r,
-                                const struct index_row *row)
-{
-    const struct accepted_file *f = find_row(r, row);
-    /* A download that has begun stores its own pause. */
-    const bool is_paused = row->pending != NULL && row->is_paused;
-
-    if (f != NULL && !f->is_removed && f->is_paused != is_paused) {
-        store_file(r, row->by, row->name, is_paused);
-    }
-}
-
-bool follow_accepted_is_removed(const struct follow_item *i)
-{
-    const struct accepted_file *f = find(i->rule, i->request.by, i->name);
-
-    return f != NULL && f->is_removed;
-}
-
-bool follow_accepted_is_paused(const struct follow_item *i)
-{
-    const struct accepted_file *f = find(i->rule, i->request.by, i->name);
-
-    return f != NULL && f->is_paused;
-}
-
-/* ---- The result --------------------------------------------------------- */
-
-bool follow_accepted_is_canceled(const struct follow_rule *r)
-{
-    return r->accepted != NULL && r->accepted->is_canceled;
+    return NULL;
 }
 
 void follow_accepted_tell(const struct follow_rule *r, const char *why)

@@ -11,38 +11,22 @@
 struct catalog;
 
 /* Store the files of `k` that the rule covers, resume those that are paused,
- * and set `r->accepted`. */
+ * and set `r->wanted` and `r->accepted`, which is for free(). */
 void follow_accepted_store(struct follow_rule *r, const struct catalog *k,
                            bool adopts);
+/* Store this entry of `r->wanted` again, or that it is gone. */
+void follow_accepted_store_file(const struct follow_rule *r, const char *by,
+                                const char *name);
 /* Delete what is stored, before the rule ends for good. */
 void follow_accepted_delete(struct follow_rule *r);
-void follow_accepted_free(struct follow_accepted *a); /* NULL is allowed. */
 
-/* Make the rules for the stored files. */
+/* Make the rules for the stored files. They have no `events` yet. */
 void follow_accepted_load_all(struct follows *all);
 
-/* The next functions also take a rule without `accepted`. */
-
-/* Whether the item has arrived before, or was never asked for. */
-bool follow_accepted_excludes(const struct follow_item *i);
-/* The item has arrived, or the user has removed it. */
-void follow_accepted_finish(const struct follow_item *i);
-
-/* Whether `row` is in the rule's directory, and of a file that it waits for. */
-bool follow_accepted_awaits(const struct follow_rule *r,
-                            const struct index_row *row);
-
-/* Note that the user is removing `row`, or whether its pending download is
- * paused. Rows that the rule does not wait for are ignored. */
-void follow_accepted_note_removal(struct follow_rule *r,
-                                  const struct index_row *row);
-void follow_accepted_note_pause(struct follow_rule *r,
-                                const struct index_row *row);
-bool follow_accepted_is_removed(const struct follow_item *i);
-bool follow_accepted_is_paused(const struct follow_item *i);
-
-/* Whether the user has removed a file before it arrived. */
-bool follow_accepted_is_canceled(const struct follow_rule *r);
+/* If a screen has asked for the pending download `row` as a served file,
+ * returns the directory of that request. Otherwise, or for NULL, NULL. */
+const char *follow_accepted_directory(const struct core *c,
+                                      const struct index_row *row);
 
 /* Tell the result of a rule whose command has been answered. `why` is NULL for
  * a success. */

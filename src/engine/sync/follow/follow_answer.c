@@ -162,45 +162,48 @@ static void on_deadline(void *answer)
     send_if_ready(a);
 }
 
-void follow_answer_expect(struct follow_rule *r, const struct command *command)
+static void on_run(struct follow_rule *r, bool is_tick)
 {
-    r->answer = task_new(r->all->core, command, &answer_task);
-    r->answer->rule = r;
-    task_commit(&r->answer->task, _("the command may still be carried out"));
-    task_set_alarm(&r->answer->task, ANSWER_MS, on_deadline);
+    (void)is_tick;
+    send_if_ready(r->answer);
 }
 
-void follow_answer_give(struct follows *all, uint64_t request,
-                        struct rows *rows)
+static void on_end(struct follow_rule *r, int code, const char *text)
 {
-    struct follow_answer *a = tasks_next(all->core, &answer_task, NULL);
-
-    while (a != NULL && a->task.command->request != request) {
-        a = tasks_next(all->core, &answer_task, &a->task);
-    }
-    if (a == NULL) {
-        core_reply_rows(all->core, request, rows);
-        return;
-    }
-    a->rows = *rows;
-    rows_init(rows, ROWS_NONE);
-    send_if_ready(a);
-}
-
-void follow_answer_check(struct follows *all)
-{
-    for (struct follow_rule *r = TAILQ_FIRST(&all->rules); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
-        send_if_ready(r->answer);
-    }
-}
-
-void follow_answer_flush(struct follow_rule *r)
-{
+    (void)code;
+    (void)text;
     if (r->answer != NULL && r->answer->rows.count > 0) {
         send_answer(r->answer);
     } else if (r->answer != NULL) {
         task_free(&r->answer->task); /* follow_answer_give() will reply */
         r->answer = NULL;
     }
+}
+
+static const struct follow_events answer_events = {.on_run = on_run,
+                                                   .on_end = on_end};
+
+void follow_answer_expect(struct follow_rule *r, const struct command *command)
+{
+    r->events = &answer_events;
+    r->answer = task_new(r->all->core, command, &answer_task);
+    r->answer->rule = r;
+    task_commit(&r->answer->task, _("the command may still be carried out"));
+    task_set_alarm(&r->answer->task, ANSWER_MS, on_deadline);
+}
+
+void follow_answer_give(struct core *c, uint64_t request, struct rows *rows)
+{
+    struct follow_answer *a = tasks_next(c, &answer_task, NULL);
+
+    while (a != NULL && a->task.command->request != request) {
+        a = tasks_next(c, &answer_task, &a->task);
+    }
+    if (a == NULL) {
+        core_reply_rows(c, request, rows);
+        return;
+    }
+    a->rows = *rows;
+    rows_init(rows, ROWS_NONE);
+    send_if_ready(a);
 }

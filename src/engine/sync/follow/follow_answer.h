@@ -9,8 +9,8 @@
 #include <stdint.h>
 
 struct command;
+struct core;
 struct follow_rule;
-struct follows;
 struct rows;
 
 /* Start the task that replies to `command`, which created the rule. */
@@ -22,13 +22,6 @@ void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request);
 
 /* Reply to `request` with `rows`, taking over their contents. The reply may be
  * delayed if a rule expects `request`; otherwise it is sent at once. */
-void follow_answer_give(struct follows *all, uint64_t request,
-                        struct rows *rows);
-
-/* Send the answers that need not wait any longer. */
-void follow_answer_check(struct follows *all);
-
-/* Send the rule's delayed reply, if any, because the rule is about to end. */
-void follow_answer_flush(struct follow_rule *r);
+void follow_answer_give(struct core *c, uint64_t request, struct rows *rows);
 
 #endif /* P2P_ENGINE_FOLLOW_ANSWER_H */

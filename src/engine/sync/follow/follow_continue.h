@@ -12,34 +12,9 @@
 #ifndef P2P_ENGINE_FOLLOW_CONTINUE_H
 #define P2P_ENGINE_FOLLOW_CONTINUE_H
 
-#include "engine/core/state/task.h"
-#include "util/err.h"
+#include "engine/sync/follow/follow_task.h"
 
-struct file_selection;
 struct follows;
-struct handover;
-
-/* The task of a `follow` command, until its rule has been created. */
-struct pending_follow {
-    struct task task;
-    char *usual;               /* the client's default download directory */
-    struct handover *handover; /* state of --continue; or NULL */
-    /* Those of the orphan's rule; or NULL. As text, one that release 0.9 has
-     * stored would begin to ignore case. */
-    struct file_selection *exclusions;
-    bool has_into;       /* the user has named the directory */
-    struct listing item; /* zeros for a whole group */
-    char *directory;     /* the rule's, once the item is known */
-    size_t cursor;       /* in the index, while the copies are checked */
-    /* What a worker examines first, for --once or --into; or NULL. */
-    struct path_survey *survey;
-    struct err refusal; /* of that directory */
-    /* The path of the user's original, if `refusal` holds only when --into
-     * names it; or NULL. */
-    char *original;
-    struct profiledb *db;
-    struct served_subtree *subtree; /* for `get` of a directory; or NULL */
-};
 
 /* Only `group`, `by` and `name` of `orphan` are valid. */
 typedef void (*follow_continue_cb)(struct pending_follow *p,

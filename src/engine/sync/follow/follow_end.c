@@ -7,32 +7,18 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/group/history/route.h"
-#include "engine/local/index/indexrow.h"
-#include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_answer.h"
-#include "engine/sync/follow/follow_copies.h"
-#include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/obstacle/obstacle.h"
-#include "engine/sync/placement/served_subtree.h"
-#include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
-#include "msgq/event.h"
-#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
-
-/* How long --once waits while none of its downloads makes progress. */
-enum { PATIENCE_MS = 10000 };
 
 /* A copy that has changed on the disk is reported by other notices. A first
  * failure does not count, since the retry may succeed. */
@@ -89,8 +75,9 @@ void follow_end_rule(struct follow_rule *r, int code, const char *text)
     struct catalog *k = filelist_loaded(all->core->files, r->terms.group);
     struct follow_rule *other;
 
-    follow_answer_flush(r);
-    core_reply(all->core, r->request, code, text);
+    if (r->events != NULL) {
+        r->events->on_end(r, code, text);
+    }
     follow_rule_show(r);
     filelist_forget(all->core->files, r);
     TAILQ_FOREACH(other, &all->rules, link)
@@ -103,253 +90,8 @@ void follow_end_rule(struct follow_rule *r, int code, const char *text)
     if (k != NULL) {
         catalog_remove_reader(k, CATALOG_FOR_FOLLOW);
     }
-    follow_accepted_free(r->accepted);
-    r->accepted = NULL;
     follow_rule_free(r);
     timer_start(all->soon, 0);
-}
-
-void follow_end_cancel(void *rule)
-{
-    struct follow_rule *r = rule;
-    const struct follow_item *i;
-    size_t cursor = 0;
-    bool drops_files = false;
-
-    if (r->accepted != NULL) {
-        task_set_sequel(r->all->core, r->request, "download");
-        core_reply(r->all->core, r->request, P2P_ECANCELED, _("canceled"));
-        r->request = 0;
-        return;
-    }
-    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        const struct index_row *row = local_copies_rule_row(&i->request);
-        const bool has_begun = row != NULL && row->pending == NULL;
-
-        if (i->request.obstacle == OBSTACLE_DOWNLOAD && has_begun &&
-            !row->is_paused) {
-            task_set_sequel(r->all->core, r->request, "download");
-        }
-        drops_files |=
-            r->terms.subtree != NULL && !has_begun && !i->request.is_skipped;
-    }
-    follow_end_rule(r, P2P_ECANCELED,
-                    drops_files ? _("canceled; repeat the command for the "
-                                    "files that have not begun")
-                                : _("canceled"));
-}
-
-/* Whether --once should wait for announces to finish. A `wait` command on
- * another computer learns of our new copy only from the tracker. */
-static bool is_announcing(const struct follow_rule *r, int64_t now)
-{
-    struct core *c = r->all->core;
-
-    return now - r->progress_ms < PATIENCE_MS &&
-           route_is_open(c, r->terms.group) && announce_is_busy(c->announce);
-}
-
-static bool is_settled(const struct follow_rule *r, int64_t now)
-{
-    const struct follow_item *i;
-    size_t cursor = 0;
-
-    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        if (i->request.is_dirty ||
-            i->request.obstacle == OBSTACLE_IN_PROGRESS ||
-            (i->request.obstacle == OBSTACLE_FAILED &&
-             i->request.retry.failures < 2) ||
-            (i->request.obstacle == OBSTACLE_DOWNLOAD &&
-             now - r->progress_ms < PATIENCE_MS)) {
-            return false;
-        }
-    }
-    return r->is_walked && local_copies_count_looks(r->all->core) == 0 &&
-           !is_announcing(r, now);
-}
-
-/* Tell the failure of a --once rule in a notice, if no command waits for it. */
-static void tell_failure(const struct follow_rule *r, const char *why)
-{
-    if (r->request == 0 && r->accepted != NULL) {
-        follow_accepted_tell(r, why);
-    }
-}
-
-/* A `get` of a served directory tells of files that are not at their paths. If
- * the user has typed a path, that is a failure: the rule ends, and the result
- * is true. */
-static bool fails_as_displaced(struct follow_rule *r)
-{
-    char *text =
-        r->terms.subtree != NULL ? follow_copies_find_displaced(r) : NULL;
-    const bool fails =
-        text != NULL && served_subtree_has_path(r->terms.subtree);
-
-    if (fails) {
-        follow_end_rule(r, P2P_EIO, text);
-    } else if (text != NULL) {
-        core_notice(r->all->core, NOTICE_WARNING, r->terms.group, NULL, "%s",
-                    text);
-    }
-    free(text);
-    return fails;
-}
-
-static void fail_as_behind(struct follow_rule *r, uint32_t count)
-{
-    char *reason = follow_listing_explain(r, false);
-    char *text = mem_printf(ngettext("%u file is not up to date: %s",
-                                     "%u files are not up to date: %s", count),
-                            count, reason != NULL ? reason : "");
-
-    tell_failure(r, text);
-    if (r->request != 0) {
-        struct event *e = event_new(EVENT_REPLY);
-
-        e->request = r->request;
-        e->code = P2P_EIO;
-        if (follow_listing_is_adoptable(r)) {
-            rows_init(&e->rows, ROWS_FIELDS);
-            core_add_field(&e->rows, "adoptable", "", "yes");
-        }
-        e->text = mem_strdup(text);
-        core_post(r->all->core, e);
-    }
-    r->request = 0;
-    follow_end_rule(r, 0, NULL);
-    free(text);
-    free(reason);
-}
-
-static bool skips_all(const struct follow_rule *r)
-{
-    const struct follow_item *i;
-    size_t cursor = 0;
-
-    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        if (!i->request.is_skipped) {
-            return false;
-        }
-    }
-    return !r->has_finished;
-}
-
-/* The error for a `get` of a served directory whose --only has selected no
- * file, or else NULL; free(). */
-static char *describe_empty_selection(const struct follow_rule *r)
-{
-    char *directory, *word, *text;
-
-    if (r->terms.subtree == NULL || r->terms.typed_only == NULL ||
-        !skips_all(r)) {
-        return NULL;
-    }
-    directory = served_subtree_name(r->terms.subtree);
-    word = mem_strndup(r->terms.typed_only, strcspn(r->terms.typed_only, "\n"));
-    text = mem_printf(_("%s has no file that matches '%s'; "
-                        "'contents' shows what is in it"),
-                      directory, word);
-    free(word);
-    free(directory);
-    return text;
-}
-
-static void end_once(struct follow_rule *r)
-{
-    const uint32_t count = follow_listing_count_behind(r);
-    char *reason;
-
-    if (r->accepted != NULL) {
-        follow_accepted_delete(r);
-    }
-    follow_answer_warn_of_words(r, r->request);
-    if (r->has_lost_item) {
-        follow_end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
-        return;
-    }
-    reason = count == 0 ? follow_copies_find_strays(r) : NULL;
-    if (reason == NULL && count == 0) {
-        reason = served_subtree_describe_lost(r->terms.subtree);
-    }
-    if (reason == NULL) {
-        reason = describe_empty_selection(r);
-    }
-    if (reason != NULL) {
-        tell_failure(r, reason);
-        follow_end_rule(r, P2P_ENOENT, reason);
-        free(reason);
-        return;
-    }
-    if (count == 0 && fails_as_displaced(r)) {
-        return;
-    }
-    if (count == 0 && follow_accepted_is_canceled(r)) {
-        follow_end_rule(r, P2P_ECANCELED, _("canceled"));
-        return;
-    }
-    if (count == 0 && r->request == 0 && r->accepted != NULL) {
-        follow_accepted_tell(r, NULL);
-    }
-    if (count == 0) {
-        task_disown(r->all->core, r->request, r);
-        follow_listing_check(
-            r->all->core, r,
-            (struct rule_look){.request = r->request,
-                               .needs_disk = map_count(r->terms.requests) > 0});
-        r->request = 0;
-        follow_end_rule(r, 0, NULL);
-        return;
-    }
-    fail_as_behind(r, count);
-}
-
-/* An item that is still coming to a settled rule waits for something. Returns
- * one of them, or NULL. */
-static const struct follow_item *find_waiting(const struct follow_rule *r)
-{
-    const struct follow_item *i;
-    size_t cursor = 0;
-
-    do {
-        i = map_next(r->terms.requests, &cursor, NULL, NULL);
-    } while (i != NULL && i->request.obstacle != OBSTACLE_DOWNLOAD &&
-             i->request.obstacle != OBSTACLE_AWAY);
-    return i;
-}
-
-static void tell_wait(const struct follow_item *i)
-{
-    const struct index_row *row = local_copies_rule_row(&i->request);
-    char *why = row != NULL && !row->is_paused
-                    ? local_copies_explain(&i->request)
-                    : NULL;
-
-    if (why != NULL) {
-        char *name = spelling_shown(i->name);
-
-        task_tell_wait(i->rule->all->core, i->rule->request,
-                       mem_printf(_("%s: %s"), name, why));
-        free(name);
-    }
-    free(why);
-}
-
-/* Once nothing moves any more, only accepted files are waited for. */
-void follow_end_if_settled(struct follow_rule *r)
-{
-    const struct follow_item *i;
-
-    if (!is_settled(r, follow_rule_now_ms(r))) {
-        return;
-    }
-    i = r->accepted != NULL ? find_waiting(r) : NULL;
-    if (i == NULL) {
-        end_once(r);
-    } else {
-        tell_wait(i);
-        follow_end_tell_left(r);
-    }
 }
 
 void follow_end_group(struct core *c, const char *group)
@@ -361,17 +103,11 @@ void follow_end_group(struct core *c, const char *group)
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
-        if (!text_equal(r->terms.group, group) ||
+        if (follow_rule_is_once(r) || !text_equal(r->terms.group, group) ||
             follow_rule_group(r) != NULL) {
             continue;
         }
-        if (r->accepted != NULL && follow_rule_is_mine(r)) {
-            follow_accepted_delete(r);
-            tell_failure(r, follow_listing_why_no_group(c));
-            follow_end_rule(r, P2P_EACCES, follow_listing_why_no_group(c));
-        } else if (follow_rule_is_once(r)) {
-            continue;
-        } else if (r->is_leaving) {
+        if (r->is_leaving) {
             follow_rule_delete(r);
             follow_end_rule(r, 0, NULL);
         } else {

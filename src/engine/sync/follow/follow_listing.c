@@ -12,7 +12,6 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/obstacle/obstacle.h"
@@ -258,7 +257,7 @@ static void look_done(void *arg)
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
         core_reply(l->core, l->request, P2P_EIO, l->err.text);
     } else if (l->request != 0) {
-        follow_answer_give(l->core->follows, l->request, &l->rows);
+        l->reply(l->core, l->request, &l->rows);
     }
     look_drop(l);
 }
@@ -289,6 +288,7 @@ void follow_listing_check(struct core *c, struct follow_rule *only,
     struct follow_rule *r;
 
     l.core = c;
+    l.reply = l.reply != NULL ? l.reply : core_reply_rows;
     l.db = profile_db(c->profile);
     rows_init(&l.rows, ROWS_FOLLOWS);
     TAILQ_FOREACH(r, &c->follows->rules, link)

@@ -14,6 +14,8 @@ struct rule_look {
     struct profiledb *db;
     uint64_t request; /* gets `rows` as its reply; or 0 */
     struct rows rows;
+    /* Sends that reply, and may take the contents of `rows`; NULL: at once. */
+    void (*reply)(struct core *c, uint64_t request, struct rows *rows);
     /* The rule was just created. With a `request`, a new disk is accepted. */
     bool begins;
     /* Fail if the disk is missing, since the files then only seem to be
@@ -24,7 +26,8 @@ struct rule_look {
 };
 
 /* Check the directory of the rule `only`, or with NULL those of all the user's
- * stored rules. The caller sets only `request`, `begins` and `needs_disk`. */
+ * stored rules. The caller sets only `request`, `reply`, `begins` and
+ * `needs_disk`. */
 void follow_listing_check(struct core *c, struct follow_rule *only,
                           struct rule_look l);
 

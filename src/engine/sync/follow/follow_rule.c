@@ -14,6 +14,7 @@
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/group.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -30,6 +31,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 struct group *follow_rule_group(struct follow_rule *r)
 {
@@ -59,6 +61,23 @@ bool follow_rule_is_mine(const struct follow_rule *r)
 
     return user != NULL &&
            strncmp(r->terms.key, user, strcspn(r->terms.key, "/")) == 0;
+}
+
+struct follow_rule *follow_rule_find(const struct core *c,
+                                     const struct group *g, const char *by,
+                                     const char *name)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &c->follows->rules, link)
+    {
+        if (g != NULL && !follow_rule_is_once(r) &&
+            strcmp(r->terms.key, group_key(g)) == 0 &&
+            text_equal(r->terms.by, by) && text_equal(r->terms.name, name)) {
+            return r;
+        }
+    }
+    return NULL;
 }
 
 /* ---- Items -------------------------------------------------------------- */
@@ -93,6 +112,56 @@ void follow_rule_drop_item(struct follow_item *i)
     local_copies_close_request(&i->request);
     follow_waits_release(&i->rule->all->waits, i->wait);
     free(i);
+}
+
+/* ---- Wanted files ------------------------------------------------------- */
+
+struct wanted_file *follow_rule_wanted(const struct follow_rule *r,
+                                       const char *by, const char *name)
+{
+    struct wanted_file *file;
+    char *key;
+
+    if (r->wanted == NULL) {
+        return NULL;
+    }
+    key = mem_printf("%s/%s", by, name);
+    file = map_get_text(r->wanted, key);
+    free(key);
+    return file;
+}
+
+struct wanted_file *follow_rule_wanted_row(const struct follow_rule *r,
+                                           const struct index_row *row)
+{
+    if (r->wanted == NULL ||
+        !mounts_is_below(row->directory, r->terms.directory) ||
+        !rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
+        return NULL;
+    }
+    return follow_rule_wanted(r, row->by, row->name);
+}
+
+void follow_rule_want(struct follow_rule *r, const char *by, const char *name,
+                      bool is_paused)
+{
+    const struct wanted_file file = {.is_paused = is_paused};
+    char *key = mem_printf("%s/%s", by, name);
+
+    free(map_put_text(r->wanted, key, mem_dup(&file, sizeof file)));
+    free(key);
+}
+
+void follow_rule_drop_wanted(struct follow_rule *r, const char *by,
+                             const char *name)
+{
+    char *key = mem_printf("%s/%s", by, name);
+    struct wanted_file *file = map_remove_text(r->wanted, key);
+
+    r->was_canceled |= file != NULL && file->is_removed;
+    r->events->on_file(r, by, name);
+    free(file);
+    free(key);
 }
 
 /* ---- Rules -------------------------------------------------------------- */
@@ -132,6 +201,9 @@ void follow_rule_free(struct follow_rule *r)
     TAILQ_REMOVE(&r->all->rules, r, link);
     follow_rule_drop_items(r);
     local_copies_remove_rule(r->all->core, &r->terms);
+    if (r->wanted != NULL) {
+        map_free(r->wanted, free);
+    }
     path_survey_free(r->terms.survey);
     served_subtree_free(r->terms.subtree);
     free(r->terms.key);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_rule: the data structures of auto-download, and their storage in
- * profile.db. Private to this folder.
+ * profile.db. Private to this folder and to get/, which makes the rules.
  *
  * A rule is one `follow` command: a subscription to a group or to one item. It
  * has a follow_item for each item that it is not done with. A "volunteer" is a
@@ -28,20 +28,41 @@ struct follow_item {
     char name[];
 };
 
+/* One of the files that a screen has asked for. */
+struct wanted_file {
+    bool is_paused, is_removed;
+};
+
+/* How a rule reports to the command that made it. */
+struct follow_events {
+    /* The rule has examined its changed items. The call may end it. */
+    void (*on_run)(struct follow_rule *r, bool is_tick);
+    /* This entry of `wanted` has changed its pause, or is gone. */
+    void (*on_file)(const struct follow_rule *r, const char *by,
+                    const char *name);
+    /* The rule is about to be freed. */
+    void (*on_end)(struct follow_rule *r, int code, const char *text);
+};
+
 struct follow_rule {
     TAILQ_ENTRY(follow_rule) link;
     struct follows *all;
     struct rule_terms terms;
     bool has_new_selection; /* some copies do not have `words` yet */
     bool is_leaving; /* the user has asked to leave or delete its group */
-    /* With --once, the request that is answered when the rule ends; or 0. */
-    uint64_t request;
-    /* If a screen has made that request, else NULL; follow_end.c frees it. */
-    struct follow_accepted *accepted;
-    bool needs_stored_list; /* to show such files while the tracker is away */
 
-    /* The reply to `follow` waits briefly for manifests (follow_answer.h). */
-    struct follow_answer *answer; /* NULL once it is sent */
+    /* The only files that it fetches, each once, and waits for however long
+     * that takes: "BY/NAME" -> struct wanted_file. NULL for most rules. */
+    struct map *wanted;
+    bool needs_stored_list; /* to show those while the tracker is away */
+    bool was_canceled;      /* the user has removed one before it arrived */
+
+    const struct follow_events
+        *events; /* NULL for a stored rule after a start */
+    /* Only get/ uses these three. */
+    uint64_t request; /* with --once, it is answered when the rule ends; or 0 */
+    struct follow_accepted *accepted; /* the record of `wanted` */
+    struct follow_answer *answer; /* the reply to `follow`, until it is sent */
 
     /* Whether the whole catalog has been scanned; whether a request for the
      * file list is in flight. */
@@ -86,6 +107,12 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
  * stays. */
 void follow_rule_free(struct follow_rule *r);
 
+/* The stored rule for this item of `g`, or with NULL for all of `g`; or NULL.
+ */
+struct follow_rule *follow_rule_find(const struct core *c,
+                                     const struct group *g, const char *by,
+                                     const char *name);
+
 /* Set the rule's selection to that of `model`, changed by `inherited` and the
  * command's `only` and `exclude` (one word per line). Each of them may be NULL.
  */
@@ -126,6 +153,20 @@ bool follow_rule_is_mine(const struct follow_rule *r);
  * set, and otherwise returns NULL. */
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add);
+
+/* The entry of `wanted` for an item, or NULL. The second finds it only if `row`
+ * is in the rule's directory. */
+struct wanted_file *follow_rule_wanted(const struct follow_rule *r,
+                                       const char *by, const char *name);
+struct wanted_file *follow_rule_wanted_row(const struct follow_rule *r,
+                                           const struct index_row *row);
+
+/* Add an entry, or remove it because the item needs nothing more. */
+void follow_rule_want(struct follow_rule *r, const char *by, const char *name,
+                      bool is_paused);
+void follow_rule_drop_wanted(struct follow_rule *r, const char *by,
+                             const char *name);
+
 /* Queue the item to be examined again. NULL is allowed. */
 void follow_rule_touch(struct follow_item *i);
 

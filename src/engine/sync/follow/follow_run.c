@@ -12,7 +12,6 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_delay.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
@@ -106,7 +105,9 @@ static void finish(struct follow_item *i)
         follow_waits_end(&i->rule->all->waits, i->wait);
     }
     i->rule->has_finished = true;
-    follow_accepted_finish(i);
+    if (i->rule->wanted != NULL) {
+        follow_rule_drop_wanted(i->rule, i->request.by, i->name);
+    }
     follow_rule_drop_item(i);
 }
 
@@ -114,14 +115,15 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
                  bool has_turn)
 {
     struct follow_rule *r = i->rule;
+    const struct wanted_file *wanted = follow_rule_wanted(r, f->by, f->name);
     const struct rule_request before = i->request;
     struct rule_inputs inputs = {
         .file = f,
         .copies = count_copies(f),
         .has_turn = has_turn,
         .has_successor = continuation_hides(r->all->core, r->terms.group, f),
-        .is_removed = follow_accepted_is_removed(i),
-        .is_paused = follow_accepted_is_paused(i),
+        .is_removed = wanted != NULL && wanted->is_removed,
+        .is_paused = wanted != NULL && wanted->is_paused,
         .was_behind = !follow_rule_is_once(r) && i->wait->is_stored};
 
     if (inputs.copies < r->terms.goal &&
@@ -155,7 +157,7 @@ static bool is_awaited(const struct follow_item *i)
 static bool may_be_listed(const struct follow_item *i)
 {
     return (is_awaited(i) && newest(i, true) != NULL) ||
-           (i->rule->accepted != NULL && !i->rule->is_listed);
+           (i->rule->wanted != NULL && !i->rule->is_listed);
 }
 
 /* May free the item. A rule with --copies downloads a new item only with
@@ -165,7 +167,8 @@ static void examine(struct follow_item *i, bool has_turn)
     struct follow_rule *r = i->rule;
     const struct catalog_file *f = newest(i, false);
 
-    if (follow_accepted_excludes(i)) {
+    if (r->wanted != NULL &&
+        follow_rule_wanted(r, i->request.by, i->name) == NULL) {
         follow_rule_drop_item(i);
         return;
     }
@@ -366,6 +369,18 @@ void follow_run_on_row(void *follows, const struct index_row *row,
     }
 }
 
+/* A download that has begun stores its own pause. */
+static void note_pause(const struct follow_rule *r, const struct index_row *row)
+{
+    struct wanted_file *file = follow_rule_wanted_row(r, row);
+    const bool is_paused = row->pending != NULL && row->is_paused;
+
+    if (file != NULL && !file->is_removed && file->is_paused != is_paused) {
+        file->is_paused = is_paused;
+        r->events->on_file(r, row->by, row->name);
+    }
+}
+
 void follow_run_on_copy(void *follows, const struct index_row *row,
                         bool is_removed)
 {
@@ -381,7 +396,7 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
         }
         i = follow_rule_item(r, row->by, row->name, true);
         if (!is_removed) {
-            follow_accepted_note_pause(r, row);
+            note_pause(r, row);
         }
         if (r->terms.keeps_deleted && !is_removed && !row->is_away &&
             mounts_is_below(row->directory, r->terms.directory)) {

@@ -11,8 +11,6 @@
 #include "engine/group/history/group_parts.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_rule.h"
@@ -138,6 +136,7 @@ static int64_t run_rule(struct follow_rule *r, const struct group *g,
                         bool is_tick)
 {
     const int64_t now_ms = follow_rule_now_ms(r);
+    const bool is_once = follow_rule_is_once(r);
     const bool awaits_list = keep_list(r, g);
     int64_t next_ms = now_ms;
 
@@ -145,16 +144,13 @@ static int64_t run_rule(struct follow_rule *r, const struct group *g,
     if (is_tick || r->is_fresh) {
         next_ms = follow_run_due(r);
     }
-    if (follow_rule_is_once(r)) {
-        if (is_tick || map_count(r->terms.requests) == 0) {
-            follow_end_if_settled(r);
-        }
-        return now_ms;
-    }
-    if (is_tick) {
+    if (is_tick && !is_once) {
         follow_end_tell_left(r);
     }
-    if (awaits_list) {
+    if (r->events != NULL) {
+        r->events->on_run(r, is_tick);
+    }
+    if (is_once || awaits_list) {
         return now_ms;
     }
     if (map_count(r->terms.requests) == 0) {
@@ -190,7 +186,7 @@ static void run_rules(struct follows *all, bool is_tick)
         int64_t own_ms = now_ms;
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && follow_rule_is_once(r) && r->accepted == NULL) {
+        if (g == NULL && follow_rule_is_once(r) && r->wanted == NULL) {
             follow_end_rule(r, P2P_EACCES,
                             follow_listing_why_no_group(all->core));
         }
@@ -210,7 +206,6 @@ static void run_rules(struct follows *all, bool is_tick)
 
         next_ms = MIN(next_ms, clock_ms);
     }
-    follow_answer_check(all);
     schedule_next(all, next_ms, items);
 }
 
@@ -282,7 +277,6 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
     filelist_set_followed(c->files, is_followed, all);
     follow_timing_open(all);
     follow_rule_load_all(all);
-    follow_accepted_load_all(all);
     path_monitor_when_seen(c, on_places_seen, c);
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* follows: auto-download. A follow rule subscribes to a group or to one item,
- * and downloads new items and versions as they appear. This module has the
- * commands `follow`, `unfollow` and `follows`, and creates, runs and ends the
- * rules. docs/internals/versions.md has the overview. */
+ * and downloads new items and versions as they appear. This module runs the
+ * rules, and has the commands `unfollow` and `follows`. follow_command.h makes
+ * them. docs/internals/versions.md has the overview. */
 #ifndef P2P_ENGINE_FOLLOWS_H
 #define P2P_ENGINE_FOLLOWS_H
 
@@ -11,7 +11,6 @@
 struct command;
 struct core;
 struct group;
-struct index_row;
 struct listing;
 
 /* Load the stored rules; call after local_copies_load(). `on_rules` runs
@@ -22,22 +21,9 @@ void follows_stop(struct core *c);
 /* Call after the workers have ended, and before local_copies_close(). */
 void follows_close(struct core *c);
 
-/* The handlers of the three commands. */
-void follows_follow(struct core *c, const struct command *command);
+/* The handlers of the two commands. */
 void follows_unfollow(struct core *c, const struct command *command);
 void follows_list(struct core *c, const struct command *command);
-
-/* Run a `get` of a served directory, as served_subtree_new() describes it. The
- * files go to their served paths below the command's `path`, as with
- * `follow --once --into`, but deleted files are restored. If the command has
- * `names`, only those items are fetched. A screen's request is stored until
- * its files have arrived (follow_accepted.h). */
-void follows_get_directory(struct core *c, const struct command *command,
-                           const char *prefix, const char *path);
-
-/* If a screen has asked for the pending download `row` as a served file,
- * returns the directory of that request. Otherwise, or for NULL, NULL. */
-const char *follows_tree_of(const struct core *c, const struct index_row *row);
 
 /* Call before any command runs. Records which items the user removes, so that
  * no rule downloads them again, and which groups the user is leaving. */
