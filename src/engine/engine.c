@@ -48,7 +48,7 @@
 #include "engine/peers/swarm/swarm.h"
 #include "engine/peers/trunk/dialer.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/follow/once_result.h"
+#include "engine/sync/get/once_result.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/lookup/inquiry.h"

@@ -42,7 +42,7 @@
 #include "engine/push.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/follow/once_result.h"
+#include "engine/sync/get/once_result.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"

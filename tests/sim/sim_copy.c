@@ -17,7 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/update/dedup_sources.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/follow/once_result.h"
+#include "engine/sync/get/once_result.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_monitor.h"

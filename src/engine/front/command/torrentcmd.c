@@ -10,12 +10,12 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
-#include "engine/front/command/downloadcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/hasher.h"
+#include "engine/sync/get/downloadcmd.h"
 #include "engine/sync/lookup/inquiry.h"
 #include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/share/sharecmd.h"

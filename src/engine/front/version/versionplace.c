@@ -8,13 +8,13 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "engine/front/command/downloadcmd.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/checkout.h"
+#include "engine/sync/get/downloadcmd.h"
 #include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/transfer/transfer_names.h"

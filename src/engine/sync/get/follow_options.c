@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_options.h"
+#include "engine/sync/get/follow_options.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/follow/follow_task.h"
+#include "engine/sync/get/follow_task.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_copies.h"
+#include "engine/sync/get/follow_copies.h"
 
 #include <stdlib.h>
 #include <string.h>

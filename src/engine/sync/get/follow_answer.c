@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_answer.h"
+#include "engine/sync/get/follow_answer.h"
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
  */
 #include "config.h"
 
-#include "engine/front/command/servedpath.h"
+#include "engine/sync/get/servedpath.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,8 +17,8 @@
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/get/itemword.h"
 #include "engine/sync/lookup/inquiry.h"
-#include "engine/sync/lookup/itemword.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"

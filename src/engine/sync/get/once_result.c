@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/once_result.h"
+#include "engine/sync/get/once_result.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,12 +10,12 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/indexrow.h"
-#include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_answer.h"
-#include "engine/sync/follow/follow_copies.h"
+#include "engine/sync/get/follow_accepted.h"
+#include "engine/sync/get/follow_answer.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follow_listing.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/get/follow_copies.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/placement/served_subtree.h"

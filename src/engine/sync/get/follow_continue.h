@@ -12,7 +12,7 @@
 #ifndef P2P_ENGINE_FOLLOW_CONTINUE_H
 #define P2P_ENGINE_FOLLOW_CONTINUE_H
 
-#include "engine/sync/follow/follow_task.h"
+#include "engine/sync/get/follow_task.h"
 
 struct follows;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lookup/itemword.h"
+#include "engine/sync/get/itemword.h"
 
 #include <stdlib.h>
 

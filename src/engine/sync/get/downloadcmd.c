@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/front/command/downloadcmd.h"
+#include "engine/sync/get/downloadcmd.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
-#include "engine/front/command/servedpath.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/selection/selection.h"
-#include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_command.h"
+#include "engine/sync/get/follow_accepted.h"
+#include "engine/sync/get/follow_command.h"
+#include "engine/sync/get/servedpath.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_directory.h"
 #include "engine/sync/transfer/filelist.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/follow/follow_command.h"
+#include "engine/sync/get/follow_command.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,17 +15,17 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/follow/follow_accepted.h"
-#include "engine/sync/follow/follow_answer.h"
-#include "engine/sync/follow/follow_continue.h"
-#include "engine/sync/follow/follow_copies.h"
+#include "engine/sync/get/follow_accepted.h"
+#include "engine/sync/get/follow_answer.h"
+#include "engine/sync/get/follow_continue.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follow_listing.h"
-#include "engine/sync/follow/follow_options.h"
+#include "engine/sync/get/follow_copies.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/follow/follow_task.h"
-#include "engine/sync/follow/once_result.h"
+#include "engine/sync/get/follow_options.h"
+#include "engine/sync/get/follow_task.h"
+#include "engine/sync/get/once_result.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/path_check/path_look.h"

@@ -7,7 +7,7 @@
  */
 #include "config.h"
 
-#include "engine/sync/follow/follow_accepted.h"
+#include "engine/sync/get/follow_accepted.h"
 
 #include <stdlib.h>
 #include <string.h>
