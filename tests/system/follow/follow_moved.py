@@ -131,7 +131,8 @@ def arrives_late(a: Archive) -> None:
     """The archive is at neither place when the rule looks."""
     a.step(1)
     shutil.move(a.old, a.lab.path('between'))
-    wait_away(a.bob, 'album')
+    # --all checks the paths at once. The monitor alone may take ten minutes.
+    wait_for(lambda: a.bob.do('downloads --all')[0]['cause'] == 'away', 'the copy to be missed')
     shutil.move(a.lab.path('between'), a.lab.path('whole'))
     subprocess.check_call(['cp', '-a', a.lab.path('whole'), a.new + '.tmp'])
     os.rename(a.new + '.tmp', a.new)
