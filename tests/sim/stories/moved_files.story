@@ -139,3 +139,17 @@ publish move raw/1.csv filed/1.csv
 check
 $ get album other/job1/
 expect other/job1/album is v1
+
+# Its files did not exist yet, so the rule took the copy for lost and canceled the get.
+story rule-begins-while-a-get-creates-its-copy
+setup stick no-ending schedules=12
+publish add a b c
+$ get album stick/ &get
+until copy stick/album is being-created
+hold workers
+$ follow family album --into other &rule
+run up to 40 steps within 1s
+release workers
+await rule
+await get
+expect stick/album is v0

@@ -416,7 +416,10 @@ struct rule_step plan_rule(const struct rule_facts *f)
 /* A withdrawn item cannot be downloaded again, and a pause comes first. */
 bool plan_rule_may_refill(const struct followed_copy *copy)
 {
-    return !copy->is_original && !copy->is_unlisted && !is_paused_by_user(copy);
+    if (copy->is_original || copy->is_being_created) {
+        return false;
+    }
+    return !copy->is_unlisted && !is_paused_by_user(copy);
 }
 
 /* A rule does not use a download whose item has an original here. */

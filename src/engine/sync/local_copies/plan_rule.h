@@ -37,11 +37,12 @@ struct followed_copy {
     bool is_replaced, is_unlisted; /* its version; its whole item */
     bool is_away, is_unmounted, is_forbidden;
     bool is_open, cannot_open, is_opening, is_checking, is_going;
-    bool may_update;   /* it is an original that this rule may update */
-    bool is_elsewhere; /* than the rule would put it */
-    bool has_rival;    /* the newest version has a main copy at another path */
-    bool is_lost;      /* it has vanished, and is to be downloaded again */
-    bool is_awaited;   /* a command waits for its selected files */
+    bool is_being_created; /* its files may not exist yet */
+    bool may_update;       /* it is an original that this rule may update */
+    bool is_elsewhere;     /* than the rule would put it */
+    bool has_rival;  /* the newest version has a main copy at another path */
+    bool is_lost;    /* it has vanished, and is to be downloaded again */
+    bool is_awaited; /* a command waits for its selected files */
     bool makes_progress; /* its download is running or queued */
     enum rule_flaw flaw;
 };

@@ -267,6 +267,7 @@ void rule_target_describe(const struct index_row *row, const char *directory,
     copy->is_forbidden = transfer_is_forbidden(t);
     copy->is_open = t != NULL;
     copy->is_opening = t != NULL && transfer_is_opening(t);
+    copy->is_being_created = t != NULL && transfer_is_being_created(t);
     copy->is_going = transfer_is_going(t);
     copy->is_awaited = transfer_choice_is_awaited(t);
     copy->is_elsewhere =

@@ -167,15 +167,16 @@ struct path_survey *local_copies_list_downloads(const struct rule_terms *scope)
 
     for (size_t at = 0; (row = index_next(x, scope->group, &at)) != NULL;) {
         struct followed_copy copy = {0};
-        bool may_move;
+        bool may_move, may_refill;
 
         if (!is_left_to(scope, row)) {
             continue;
         }
         rule_target_describe(row, scope->directory, &copy);
         may_move = plan_rule_may_move(&copy, has_original(x, row));
-        if (may_move || plan_rule_may_refill(&copy)) {
-            path_survey_track(survey, row, may_move);
+        may_refill = plan_rule_may_refill(&copy);
+        if (may_move || may_refill) {
+            path_survey_track(survey, row, may_move, may_refill);
         }
     }
     return survey;
@@ -208,14 +209,12 @@ struct index_row *local_copies_lost_row(struct core *c,
                                         const struct tracked_copy *tracked)
 {
     struct index_row *row = index_find(c->index, &tracked->search.key);
-    struct followed_copy copy = {0};
 
     if (row == NULL || !tracked->is_lost) {
         return NULL;
     }
-    rule_target_describe(row, NULL, &copy);
-    return copy.is_main && !copy.is_going && plan_rule_may_refill(&copy) ? row
-                                                                         : NULL;
+    return row->role == INDEX_MAIN && !transfer_is_going(row->transfer) ? row
+                                                                        : NULL;
 }
 
 /* ---- For a running rule ------------------------------------------------- */

@@ -101,7 +101,7 @@ void path_survey_add_directory(struct path_survey *s, const char *path)
 }
 
 void path_survey_track(struct path_survey *s, const struct index_row *row,
-                       bool is_sought)
+                       bool is_sought, bool may_be_lost)
 {
     struct tracked_copy *copy;
 
@@ -109,6 +109,7 @@ void path_survey_track(struct path_survey *s, const struct index_row *row,
     copy = &s->tracked[s->tracked_count++];
     *copy =
         (struct tracked_copy){.is_sought = is_sought,
+                              .may_be_lost = may_be_lost,
                               .is_unfinished = row->state == INDEX_INCOMPLETE,
                               .arrival_ns = path_directory_arrival_ns(row)};
     path_search_init(&copy->search, row);
@@ -272,7 +273,7 @@ void path_survey_run_tracked(struct path_survey *s, struct profiledb *db,
     for (size_t n = 0; n < s->tracked_count && !disk_is_ending(); n++) {
         struct tracked_copy *copy = &s->tracked[n];
 
-        copy->is_lost = has_disk && is_lost(s, copy, db);
+        copy->is_lost = has_disk && copy->may_be_lost && is_lost(s, copy, db);
         if (copy->is_sought) {
             path_search_run(&copy->search, db, s->root, adopts);
         }

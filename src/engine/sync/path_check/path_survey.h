@@ -32,7 +32,7 @@ void path_survey_run(struct path_survey *s, struct profiledb *db);
 
 struct tracked_copy {
     struct path_search search; /* it is run only with `is_sought` */
-    bool is_sought;
+    bool is_sought, may_be_lost;
     bool is_unfinished;
     int64_t arrival_ns;
     /* It has vanished together with its directory. The root counts for all
@@ -40,10 +40,10 @@ struct tracked_copy {
     bool is_lost;
 };
 
-/* Find out whether `row` is lost, and with `is_sought` whether the root has a
- * copy of it. */
+/* With `is_sought`, find out whether the root has a copy of `row`, and with
+ * `may_be_lost` whether it is lost. */
 void path_survey_track(struct path_survey *s, const struct index_row *row,
-                       bool is_sought);
+                       bool is_sought, bool may_be_lost);
 
 /* Blocks. `adopts` is that of path_search_run(). */
 void path_survey_run_tracked(struct path_survey *s, struct profiledb *db,
