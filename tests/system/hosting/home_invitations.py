@@ -65,6 +65,7 @@ def closed(net, lab):
 def opened(net, lab):
     cat = computer(net, lab, 'cat')
     cat.router.open_ports(lab.dir, pmp='no')
+    cat.start_tracker()
     reply = invite(cat)
     check(not is_warned(reply) and reply['result']['reach'] == 'everywhere'
           and 'limit' not in reply['result'], 'with an open port there is no warning')
@@ -119,6 +120,7 @@ def carrier(net, lab):
         if protocol:
             router.open_ports(lab.dir, **protocol)
         one = computer(net, lab, name, router)
+        one.start_tracker('hidden')
         reply = invite(one)
         advice = reply['result']['advice']
         check(is_warned(reply) and one.do('host')['router'] == 'hidden'

@@ -81,12 +81,12 @@ def real(home):
         router.run('nft', 'add rule ip nat pre udp dport 5351 udp length < 30 '
                    'redirect to 5352')
     one, two = home.computer(), home.computer()
-    first = one.do('host start')
+    first = one.start_tracker()
     check((first['router'], first['reach']) == ('open', 'everywhere')
           and first['addresses'] == '%s:16666 %s:16666 [%s]:16666' % (
               router.address, one.host.address, one.host.address6),
           way + ': the port is opened')
-    port = int(two.do('host start')['addresses'].split()[0].split(':')[1])
+    port = int(two.start_tracker()['addresses'].split()[0].split(':')[1])
     check(router.passed_on() == {16666: one.host.address + ':16666',
                                  port: two.host.address + ':16666'},
           way + ': a second computer gets another one')
@@ -127,7 +127,7 @@ def gives_up(home):
 def refuses(home):
     home.router.open_ports(home.lab.dir, pmp='no', rule='deny')
     one = home.computer()
-    said = one.do('host start')
+    said = one.start_tracker('refused')
     check((said['router'], said['reach']) == ('refused', 'home')
           and 'port 16666. Open it by hand (TCP, to %s)' % one.host.address in said['advice'],
           'a router says no: the answer says what to do')

@@ -58,13 +58,6 @@ class Member(Client):
         """Those that answer."""
         return [row['address'] for row in self.do('trackers') if row['connected']]
 
-    def start_tracker(self) -> dict[str, str]:
-        """Returns the reply of `host` once the port is open. A router that is busy for some
-        seconds misses the first request, and the tracker asks again later."""
-        self.do('host start')
-        wait_for(lambda: self.do('host')['router'] == 'open', 'the router of ' + self.name)
-        return self.do('host')
-
     def wait_callable(self) -> None:
         wait_for(lambda: self.do('whoami')['reach'] == 'open', self.name + ' to be callable')
 

@@ -352,6 +352,16 @@ class Client:
             raise Failure('%s: %s: %s' % (self.name, line, reply['error']))
         return reply['result']
 
+    def start_tracker(self, router='open'):
+        """Returns the reply of `host` once the router has given that answer. A busy router can
+        miss the search of UPnP, and the tracker then asks again later."""
+        reply = self.do('host start')
+        if reply['router'] == 'silent':
+            wait_for(lambda: self.do('host')['router'] != 'silent', 'the router of ' + self.name)
+            reply = self.do('host')
+        check(reply['router'] == router, 'the router of %s is %s' % (self.name, router))
+        return reply
+
     def refused(self, line, code):
         reply = self.ask(line)
         if reply['ok'] or reply['error']['code'] != code:
