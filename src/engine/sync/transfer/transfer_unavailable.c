@@ -59,8 +59,13 @@ bool transfer_go_away(struct transfer *t, enum place_state state,
     const bool is_closed = !transfer_is_locked(t) && transfer_close(t) != NULL;
 
     if (is_closed) {
+        const bool was_to_open = t->comes_back;
+
         t->comes_back = false;
         transfer_unavailable_mark(t, state, P2P_ENOENT, text);
+        if (was_to_open) { /* a share may have made it an original */
+            transfer_tell_failed(t);
+        }
         transfer_touch(t);
     }
     free(text);
