@@ -57,8 +57,8 @@ struct follow_rule {
     bool needs_stored_list; /* to show those while the tracker is away */
     bool was_canceled;      /* the user has removed one before it arrived */
 
-    const struct follow_events
-        *events; /* NULL for a stored rule after a start */
+    /* NULL for a stored rule that an earlier run has made. */
+    const struct follow_events *events;
     /* Only get/ uses these three. */
     uint64_t request; /* with --once, it is answered when the rule ends; or 0 */
     struct follow_accepted *accepted; /* the record of `wanted` */
