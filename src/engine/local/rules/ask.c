@@ -206,9 +206,6 @@ static struct rules_facts examine(struct rules *r, const char *path,
     f.is_download = downloads_has(&r->downloads, path, plain_last_name(path));
     f.is_hidden = r->setup.hidden != HIDDEN_ALL &&
                   exclusion_is_temporary(plain_last_name(path));
-    /* The user's other computers need the patterns. */
-    f.is_hidden &= r->setup.hidden == HIDDEN_NONE ||
-                   strcmp(plain_last_name(path), IGNORE_FILE) != 0;
     return f;
 }
 
