@@ -75,6 +75,10 @@ class Entry:
     def is_hidden(self) -> bool:
         return any(entry.name.startswith('.') for entry in self.upward())
 
+    def is_opened(self, opens_hidden: bool) -> bool:
+        """Whether a scan looks into this directory. Only `share` opens hidden ones."""
+        return not self.own_reasons() and (opens_hidden or not self.is_hidden())
+
     def matching_patterns(self) -> list['Pattern']:
         return [pattern for owner in self.upward()[1:] for pattern in owner.patterns
                 if pattern.matches_name(self) and not pattern.has_ended
@@ -193,16 +197,18 @@ def scan(root: Entry) -> Scan:
             for entry in visible(root)}
 
 
-def remember_matches(root: Entry, patterns: list[Pattern]) -> None:
-    """Applies what the program learns from a scan of the whole folder."""
-    seen = set(visible(root))
+def remember_matches(root: Entry, patterns: list[Pattern], opens_hidden: bool) -> None:
+    """Applies what the program learns from a scan of the whole folder. It learns nothing about the
+    entries or the .p2pignore of a directory that it does not open."""
+    opened = {entry for entry in visible(root) if entry.is_opened(opens_hidden)}
+    seen = {entry for entry in visible(root) if entry.parent in opened}
     for pattern in patterns:
         home = pattern.owner.path()
-        if pattern.owner in seen:
+        if pattern.owner in opened:
             pattern.homes.add(home)
             if pattern.has_ended and pattern.owner.has_ignore_file:
                 pattern.may_apply = False
-        pattern.last_home = home if pattern.owner in seen and pattern.is_certain() else None
+        pattern.last_home = home if pattern.owner in opened and pattern.is_certain() else None
     for entry in root.walk():
         entry.doubts.update(reason for hold in entry.holds for reason in hold if reason.has_ended)
         matching = entry.matching_patterns()

@@ -38,6 +38,7 @@ class Folder:
         self.steps: list[str] = []
         self.forbidden: dict[bytes, str] = {}  # markers that nobody may get, and their files
         self.patterns: list[Pattern] = []
+        self.opens_hidden = True  # whether scans look into hidden directories
         self.last_scan: Scan = {}
         self.scanned_content: dict[Entry, bytes] = {}  # also of the files in private directories
         self.former_names: list[tuple[Entry, str]] = []  # of directories, with their parents
@@ -156,11 +157,16 @@ class Folder:
 
     def note_scan(self, has_top_moved: bool = False) -> None:
         """The program has seen the folder as it is now, or will before the next change."""
-        remember_matches(self.root, self.patterns)
+        remember_matches(self.root, self.patterns, self.opens_hidden)
         suspect_namesakes(self.last_scan, scan(self.root), has_top_moved)
         suspect_unseen(self.last_scan, scan(self.root), self.root)
         self.last_scan = scan(self.root)
-        self.scanned_content = {entry: entry.content for entry in self.root.files()}
+        self.scanned_content.update({entry: entry.content for entry in self.root.files()
+                                     if not self.is_out_of_sight(entry)})
+
+    def is_out_of_sight(self, entry: Entry) -> bool:
+        is_hidden = entry.parent.is_hidden() and not self.opens_hidden
+        return is_hidden or entry.upward()[-1] is self.outside
 
     def read_lines(self, owner: Entry) -> None:
         path = self.path(owner) / IGNORE
@@ -324,21 +330,23 @@ class RandomFolder(Folder):
                 and seen.parent is self.last_scan[entry].parent and not seen.reasons}
 
     def looks_copied_alone(self, entry: Entry) -> bool:
-        """Whether the copy of a parent has lost all the public files that its original has."""
+        """Whether the copy of a parent has public files, and so has its original, but none in
+        common."""
         def public_files(directory: Entry) -> set[tuple[str, bytes]]:
             return {(one.path_from(directory), one.content) for one in directory.files()
                     if not one.marker and not one.is_behind_link()}
 
         original = self.copied_from.pop(entry, None)
         beside = public_files(original) if original else set()
-        return bool(beside) and not beside & public_files(entry.parent)
+        own = public_files(entry.parent)
+        return bool(beside and own) and not beside & own
 
     def require_evidence(self) -> None:
         """No program can tell a copy from a namesake if its content is new, and so is everything
         beside it. The same goes for a parent that returns."""
         seen = scan(self.root)
         for entry, contents in list(self.evidence.items()):
-            if entry.upward()[-1] is self.outside:
+            if self.is_out_of_sight(entry):
                 continue
             del self.evidence[entry]
             present = {one.content for one in entry.files() + entry.parent.children}

@@ -86,6 +86,7 @@ class Play:
         self.random, self.group = folder.random, 'g%d' % folder.seed
         self.into = Path(self.bob.home, self.group)
         mode = MODES[folder.seed % len(MODES)]
+        folder.opens_hidden = mode == 'share'
         name = 'album (+alice)' if mode == 'additions' else 'album'
         self.main = Item(name, folder.root, folder.top, mode)
         self.items = [self.main]
