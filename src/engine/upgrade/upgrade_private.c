@@ -62,11 +62,10 @@ static void add_entry(struct private_conversion *v, char *path,
     char *owner = join(top, origin, owner_prefix > 0 ? owner_prefix - 1 : 0);
     char *slash = strrchr(path, '/');
 
-    h.ties =
-        &(struct private_tie){.owner = owner,
-                              .inside = origin + owner_prefix,
-                              .origin = strcmp(first, path) != 0 ? first : NULL,
-                              .is_wildcard = h.is_wildcard};
+    h.ties = &(struct private_tie){.owner = owner,
+                                   .inside = origin + owner_prefix,
+                                   .origin =
+                                       strcmp(first, path) != 0 ? first : NULL};
     h.name = slash + 1;
     *slash = '\0';
     (void)private_records_add(v->records, path, &h);
@@ -355,7 +354,7 @@ static void store_records(const struct private_conversion *v)
         DIR *list = open_directory(record->path);
 
         if (list != NULL) {
-            private_record_sample(record, dirfd(list));
+            private_record_sample(record, dirfd(list), true);
             closedir(list);
         }
         private_record_store(batch, v->records, record, record);

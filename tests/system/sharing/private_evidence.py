@@ -11,6 +11,7 @@ from clientlib import Client, Lab, check, run
 from ignorelib import MODES, Folder
 from placelib import fill
 from publishlib import contents
+from turnlib import computers
 
 
 def cleaned(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
@@ -37,12 +38,14 @@ def copied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
         shutil.copytree(folder.top / 'inbox', folder.top / 'backup')
     folder.expect('a 2024/b copy/b', 'copies of parents')
     with folder.unseen():
+        shutil.copytree(folder.top / '2024/taxes', folder.top / 'taxes')
         shutil.copytree(folder.top / '2024/taxes', folder.top / 'bank/taxes')
+        folder.add('bank/letter')
         (folder.top / 'rome').mkdir()
         for name in '1.jpg', '2.jpg':
             folder.move('inbox/' + name, 'rome/' + name)
-    folder.expect('a 2024/b copy/b bank/taxes/x rome/1.jpg rome/2.jpg',
-                  'a copy of the entry itself, and files that leave a wildcard')
+    folder.expect('a 2024/b copy/b taxes/x bank/letter bank/taxes/x rome/1.jpg rome/2.jpg',
+                  'copies of the entry itself, and files that leave a wildcard')
 
 
 def outgrown(lab: Lab, anna: Client, bob: Client) -> None:
@@ -69,6 +72,34 @@ def pruned(lab: Lab, anna: Client, bob: Client) -> None:
         for photo in set(copy.glob('*.jpg')) - {folder.top / path}:
             photo.unlink()
     folder.expect(' '.join(photos + kept), 'copies that have lost most of their photos')
+
+
+def stripped(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a 2024/b 2024/tax inbox/c inbox/1.jpg inbox/2.jpg',
+                    '/2024/tax\n/inbox/*.jpg')
+    folder.expect('a 2024/b inbox/c', 'the first version')
+    with folder.unseen():
+        for name in '2024', 'inbox':
+            shutil.copytree(folder.top / name, folder.top / 'copy' / name)
+        for path in '2024/b', 'inbox/c', 'inbox/2.jpg':
+            (folder.top / 'copy' / path).unlink()
+    folder.expect('a 2024/b inbox/c', 'copies that keep nothing but private files')
+
+
+def reworked(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a 2024/b 2024/c 2024/tax draft/notes final/d',
+                    '/2024/tax\n/draft/notes')
+    folder.expect('a 2024/b 2024/c final/d', 'the first version')
+    shutil.copytree(folder.top / '2024', folder.top / 'small')
+    for name in 'b', 'c':
+        (folder.top / 'small' / name).write_text('smaller ' + name)
+    public = 'a 2024/b 2024/c small/b small/c'
+    folder.expect(public + ' final/d', 'a copy whose public files are all edited')
+    (folder.top / 'saving').write_text('edited')
+    folder.move('saving', 'draft/notes')
+    shutil.rmtree(folder.top / 'final')
+    folder.move('draft', 'final')
+    folder.expect(public, 'an edited entry without neighbours, in place of a published directory')
 
 
 def emptied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
@@ -140,6 +171,18 @@ def second_item(lab: Lab, anna: Client, bob: Client) -> None:
     check('src/index.html' in contents(anna, 'second'), 'a namesake that was there before')
 
 
+def moved_namesake(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a src/index.html dist/index.html', 'dist/*')
+    folder.expect('a src/index.html', 'the first item')
+    moved = folder.top.rename(lab.path('moved'))
+    shutil.rmtree(moved / 'dist')
+    with (moved / 'src/index.html').open('a') as file:
+        file.write('edited')
+    (moved / 'src').rename(moved / 'web')
+    anna.do(MODES[0] % moved + ' --as top --replace')
+    check('web/index.html' in contents(anna, 'top'), 'a public namesake moves with its folder')
+
+
 def edited_copy(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a b data/x', 'data/')
     folder.expect('a b', 'the first version')
@@ -164,6 +207,25 @@ def subfolder_first(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a sub/b', 'an edited entry without neighbours has left the subfolder')
     folder.add('docs/tax docs/app')
     folder.expect('a sub/b docs/tax docs/app', 'later namesakes')
+
+
+def subfolder_edited(lab: Lab, anna: Client, bob: Client) -> None:
+    """A shared subfolder sees the edit of the original before the folder sees the copy."""
+    folder = Folder(anna, MODES[0], 'a sub/b sub/dist/app', '/sub/dist/*')
+    folder.expect('a sub/b', 'the first version')
+    shutil.copytree(folder.top / 'sub/dist', folder.top / 'copy')
+    (folder.top / 'sub/dist/app').write_text('edited')
+    anna.do(MODES[0] % (folder.top / 'sub'))
+    folder.expect('a sub/b', 'a copy with the former content')
+
+
+def subfolder_replaced(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a sub/b sub/1.raw', '/sub/*.raw')
+    folder.expect('a sub/b', 'the first version')
+    folder.move('sub', 'old')
+    folder.add('sub/c')
+    anna.do(MODES[0] % (folder.top / 'sub'))
+    folder.expect('a old/b sub/c', 'a new subfolder at the old path is shared first')
 
 
 def subfolder_cleaned(lab: Lab, anna: Client, bob: Client) -> None:
@@ -274,14 +336,20 @@ def behind_link(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def owner_pruned(lab: Lab, anna: Client, bob: Client) -> None:
-    folder = Folder(anna, MODES[0], 'a old/b old/c old/1.raw')
-    folder.ignore('*.raw', 'old')
-    folder.expect('a old/b old/c', 'the first version')
-    for name in 'b', 'c':
-        (folder.top / 'old' / name).unlink()
-    folder.move('old', 'new')
-    (folder.top / 'new/.p2pignore').write_text('')
-    folder.expect('a new/1.raw', 'its directory is pruned and renamed as the pattern is deleted')
+    """An update empties the .p2pignore, which must not pass for an edit after a move."""
+    desk, lap = computers(lab, anna, {'a': 'a', 'old/b': 'first', 'old/c': 'second',
+                                      'old/.p2pignore': '*.raw\n'})
+    desk.write(**{'old/1.raw': 'private'})
+    lap.publish(**{'old/.p2pignore': ''})
+    desk.take()
+    desk.publish()
+    desk.write(**{'old/b': None, 'old/c': None})
+    (desk.top / 'old').rename(desk.top / 'new')
+    desk.publish()
+    check(contents(anna, 'docs').keys() == {'a', 'new/.p2pignore'}, 'a pruned directory has moved')
+    desk.write(**{'new/.p2pignore': '!1.raw\n'})
+    desk.publish()
+    check('new/1.raw' in contents(anna, 'docs'), 'a line that names the file')
 
 
 def owner_moved(lab: Lab, anna: Client, bob: Client) -> None:
@@ -298,6 +366,37 @@ def owner_moved(lab: Lab, anna: Client, bob: Client) -> None:
                   'only its former path keeps the patterns, as they were last written')
 
 
+def owner_copied(lab: Lab, anna: Client, bob: Client) -> None:
+    """An old copy of the directory with the pattern is renamed as that directory disappears."""
+    folder = Folder(anna, MODES[0], 'a home/b home/trip/c home/trip/tax')
+    folder.ignore('trip/tax', 'home')
+    folder.expect('a home/b home/trip/c', 'the first version')
+    folder.move('home/trip', 'trip')
+    shutil.copytree(folder.top / 'home', folder.top / 'copy')
+    (folder.top / 'copy/.p2pignore').write_text('*.tmp\n')
+    folder.expect('a home/b copy/b trip/c', 'the entry has left, and the copy has other patterns')
+    (folder.top / 'home').rename(lab.path('away'))
+    folder.move('copy', 'old')
+    for _ in range(2):
+        folder.expect('a old/b trip/c', "the copy's patterns are no edit of the original's")
+
+
+def owner_returned(lab: Lab, anna: Client, bob: Client) -> None:
+    """Two directories have equal files and other patterns, and both lose their .p2pignore."""
+    folder = Folder(anna, MODES[0], 'a one/b one/c')
+    shutil.copytree(folder.top / 'one', folder.top / 'two')
+    folder.ignore('*.raw', 'one')
+    folder.ignore('*.xmp', 'two')
+    folder.expect('a one/b one/c two/b two/c', 'the first version')
+    away = (folder.top / 'two').rename(lab.path('away'))
+    folder.expect('a one/b one/c', 'one of them has left')
+    for directory in folder.top / 'one', away:
+        (directory / '.p2pignore').unlink()
+    away.rename(folder.top / 'back')
+    folder.add('back/d.raw back/d.xmp')
+    folder.expect('a one/b one/c back/b back/c back/d.raw', 'it returns with its own patterns')
+
+
 def owner_emptied(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a inbox/1.raw')
     folder.ignore('*.raw', 'inbox')
@@ -310,10 +409,12 @@ def owner_emptied(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS = {**{part.__name__: [part]
-            for part in (outgrown, pruned, allowed_types, similar, second_item, edited_copy,
-                         subfolder_first, subfolder_cleaned, second_pattern, mixed_suspect,
-                         inside_suspect, behind_link, owner_pruned, owner_moved, owner_emptied)},
+            for part in (outgrown, pruned, reworked, allowed_types, similar, second_item,
+                         moved_namesake, edited_copy, subfolder_first, subfolder_edited,
+                         subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
+                         inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
+                         owner_returned, owner_emptied)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
-            for part in (cleaned, copied, emptied, unused_pattern, returned, second_wildcard,
-                         deleted_second)}}
+            for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
+                         second_wildcard, deleted_second)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

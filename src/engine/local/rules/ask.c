@@ -17,10 +17,10 @@
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
+#include "engine/local/rules/moved_evidence.h"
 #include "engine/local/rules/outers.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
-#include "engine/local/rules/public_namesakes.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
@@ -84,7 +84,7 @@ static void match_moved(struct rules *r, const char *path, bool is_directory,
                         struct rules_match *m)
 {
     if (m->is_moved && m->is_suspect && !is_directory) {
-        m->is_moved = !public_namesakes_has_content(r, path);
+        m->is_moved = !moved_evidence_is_published(r, path);
     }
     if (is_private(m)) {
         moved_trace(r, path, is_directory);

@@ -71,18 +71,21 @@ static void store_at(const struct folder_move *m,
     now->has_departed = old->has_departed;
     now->sought_levels = old->sought_levels;
     now->is_damaged = old->is_damaged;
-    private_record_copy_sample(now, old);
-    private_record_add_all(now, old->namesakes);
-    if (there != NULL && there != old && !old->has_departed) {
-        now->is_damaged |= there->is_damaged;
-        private_record_add_all(now, there->entries);
-    }
+    private_record_copy_samples(now, old);
     while ((h = map_next(old->entries, &cursor, NULL, NULL)) != NULL) {
-        struct private_entry bare = *h;
+        struct private_entry bare = *h, *copy;
 
         bare.ties = NULL;
+        copy = private_record_add(now, &bare);
         for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
-            add_tie(&m->rows, private_record_add(now, &bare), h, *t);
+            add_tie(&m->rows, copy, h, *t);
+        }
+    }
+    if (there != NULL && there != old && !old->has_departed) {
+        now->is_damaged |= there->is_damaged;
+        for (cursor = 0;
+             (h = map_next(there->entries, &cursor, NULL, NULL)) != NULL;) {
+            (void)private_record_add(now, h);
         }
     }
     private_record_store(m->batch, m->all, now, keeps_old ? NULL : old);

@@ -135,20 +135,24 @@ static bool resembles(const struct sample_match *n)
 }
 
 /* A subdirectory that has moved out may have most of the sampled files. */
-static bool is_same(const struct rules *r, const struct last_patterns *row,
-                    const char *path)
+static enum kinship find_kinship(const struct rules *r,
+                                 const struct last_patterns *row,
+                                 const char *path)
 {
     const struct sample_match n = compare(r, path, row);
 
-    return resembles(&n) && !sample_lacks_top_files(&n);
+    if (!resembles(&n) || sample_lacks_top_files(&n)) {
+        return KIN_NONE;
+    }
+    return n.same_inode > 0 ? KIN_MOVED : KIN_COPY;
 }
 
-bool lastnested_is_same(struct rules *r, const char *path,
-                        const struct rules_directory *d)
+enum kinship lastnested_find_kinship(struct rules *r, const char *path,
+                                     const struct rules_directory *d)
 {
     const struct last_patterns *row = map_get_text(load_rows(r), path);
 
-    return row != NULL && is_same(r, row, d->absolute);
+    return row != NULL ? find_kinship(r, row, d->absolute) : KIN_NONE;
 }
 
 bool lastnested_is_in_place(struct rules *r, const char *path)
@@ -238,7 +242,7 @@ static const char *find_moved_file(struct rules *r,
     }
     do {
         path = map_next(list_new_files(r), &cursor, NULL, NULL);
-    } while (path != NULL && !is_same(r, row, path));
+    } while (path != NULL && find_kinship(r, row, path) != KIN_MOVED);
     r->needs_previous |= path != NULL;
     return path;
 }
@@ -249,22 +253,31 @@ static bool has_lost_its_file(struct rules *r, const struct last_patterns *row)
                                  find_moved_file(r, row) == NULL);
 }
 
-/* Only the paths in `among` count. If that is NULL, the source must have lost
- * its file; otherwise the user has left it out of a copy on purpose. */
-static bool is_source(struct rules *r, const struct rules_directory *d,
-                      const struct last_patterns *row, const struct map *among)
+/* Returns how closely `d` resembles the directory of `row`; 0 if it has not
+ * come from there. Only the paths in `among` count. If that is NULL, the source
+ * must have lost its file; otherwise the user has left it out of a copy on
+ * purpose.
+ */
+static unsigned rate_source(struct rules *r, const struct rules_directory *d,
+                            const struct last_patterns *row,
+                            const struct map *among)
 {
     struct sample_match n;
 
     if (among != NULL && map_get(among, row->key, path_length(row)) == NULL) {
-        return false;
+        return 0;
     }
     n = compare(r, d->absolute, row);
-    return resembles(&n) && (among != NULL || has_lost_its_file(r, row));
+    if (!resembles(&n) || (among == NULL && !has_lost_its_file(r, row))) {
+        return 0;
+    }
+    /* The directory itself goes before its copies. Of its rows, that of a
+     * present path is the newest. */
+    return 1 + 2 * (n.same_inode > 0) + !has_departed(row);
 }
 
 /* Returns the row of the directory that `d` was moved or copied from, or NULL.
- * The row of a present path wins, because it is the newest. */
+ */
 static const struct last_patterns *find_source(struct rules *r,
                                                const struct rules_directory *d,
                                                const struct map *among)
@@ -272,14 +285,19 @@ static const struct last_patterns *find_source(struct rules *r,
     DIR *list = map_count(r->nested_names) > 0 ? opendir(d->absolute) : NULL;
     const struct last_patterns *found = NULL;
     const struct dirent *entry;
+    unsigned best = 0;
 
     while (list != NULL && (entry = readdir(list)) != NULL) {
         const struct sample_user *u =
             map_get_text(r->nested_names, entry->d_name);
 
-        for (; u != NULL && (found == NULL || has_departed(found));
-             u = u->next) {
-            found = is_source(r, d, u->row, among) ? u->row : found;
+        for (; u != NULL; u = u->next) {
+            const unsigned rating = rate_source(r, d, u->row, among);
+
+            if (rating > best) {
+                best = rating;
+                found = u->row;
+            }
         }
     }
     if (list != NULL) {

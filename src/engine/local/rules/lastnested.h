@@ -25,11 +25,14 @@ const char *lastnested_text_at(struct rules *r, const char *path);
 char *lastnested_find_origin(struct rules *r, const struct rules_directory *d,
                              const struct map *among);
 
-/* Whether `d` has most of the files that the directory at `path` had, and not
- * only those of its subdirectories. */
-bool lastnested_is_same(struct rules *r, const char *path,
-                        const struct rules_directory *d);
-/* Returns the name under which lastnested_is_same() knows the directory once
+/* A copy has most files of a directory. The directory itself also has some of
+ * their inodes. */
+enum kinship { KIN_NONE, KIN_COPY, KIN_MOVED };
+
+/* How `d` is related to the directory that was at `path`. */
+enum kinship lastnested_find_kinship(struct rules *r, const char *path,
+                                     const struct rules_directory *d);
+/* Returns the name under which that function knows the directory once
  * it has left `path`, or "". It contains "//", and lasts as long as the rules.
  */
 const char *lastnested_departed_name(struct rules *r, const char *path);

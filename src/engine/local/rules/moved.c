@@ -69,21 +69,14 @@ struct private_records *moved_records(struct rules *r)
 
 /* ---- Matching ------------------------------------------------------------ */
 
-/* Returns the recorded copy of `tie`. */
-static const struct private_tie *record(struct rules *r, const char *path,
-                                        bool is_directory, bool is_suspect,
-                                        const struct private_tie *tie)
+/* Record the entry at `path`, which `h` describes. */
+static void record(struct rules *r, const char *path, bool is_directory,
+                   struct private_entry h)
 {
-    const struct private_entry h = {.name = plain_last_name(path),
-                                    .type = is_directory ? PRIVATE_DIRECTORY
-                                                         : PRIVATE_FILE,
-                                    .is_suspect = is_suspect};
-    struct private_records *all =
-        moved_records(r->inner != NULL ? r->inner : r);
-
-    return private_entry_add_tie(
-        private_records_note(all, directories_parent(r, path)->absolute, &h),
-        tie);
+    h.name = plain_last_name(path);
+    h.type = is_directory ? PRIVATE_DIRECTORY : PRIVATE_FILE;
+    (void)private_records_note(moved_records(r->inner != NULL ? r->inner : r),
+                               directories_parent(r, path)->absolute, &h);
 }
 
 /* The lines of a lost nested file count as unknown, since a directory may have
@@ -93,14 +86,15 @@ void moved_remember(struct rules *r, const struct rules_directory *owner,
                     const struct ignore_hit *hit)
 {
     const bool may_be_inherited = owner->is_remembered && owner->parent != NULL;
-    const struct private_tie tie = {.owner = owner->absolute,
-                                    .inside = path + owner->prefix,
-                                    .lines_sum =
-                                        may_be_inherited ? 0 : hit->lines_sum,
-                                    .is_wildcard = hit->has_wildcard_name};
+    struct private_tie tie = {.owner = owner->absolute,
+                              .inside = path + owner->prefix,
+                              .lines_sum =
+                                  may_be_inherited ? 0 : hit->lines_sum};
 
     if (r->setup.db != NULL) {
-        (void)record(r, path, is_directory, false, &tie);
+        record(r, path, is_directory,
+               (struct private_entry){.ties = &tie,
+                                      .is_wildcard = hit->has_wildcard_name});
     }
 }
 
@@ -110,7 +104,6 @@ struct moved_candidate {
     const char *path;
     bool is_directory;
     struct rules_match *match;
-    const struct private_entry *ignored; /* its ties at this path; or NULL */
 };
 
 /* Whether a '!' line in this folder or an enclosing one names the entry. */
@@ -144,141 +137,126 @@ static bool is_included(const struct moved_candidate *c, const char *owner,
            patterns_include_only(c->r, c->path, inside, c->is_directory);
 }
 
-/* Whether the same lines hide the entry at its present path. Such a tie is not
- * traced, since a line like "__pycache__" hides thousands of namesakes. */
-static bool is_renewed(const struct moved_candidate *c,
-                       const struct private_tie *tie)
+static struct private_entry *find_own(const struct moved_candidate *c)
 {
-    const struct private_tie *here =
-        c->ignored != NULL && tie->lines_sum != 0 ? c->ignored->ties : NULL;
-
-    while (here != NULL && here->lines_sum != tie->lines_sum) {
-        here = here->next;
-    }
-    return here != NULL;
+    return private_records_find(moved_records(c->r),
+                                directories_parent(c->r, c->path)->absolute,
+                                plain_last_name(c->path));
 }
 
-/* The candidate is `h`. Give it this tie of `h`, and return true, if the
- * pattern still holds it back. */
-static bool take_tie(const struct moved_candidate *c,
-                     const struct private_entry *h, struct private_tie *tie)
+/* The candidate is `h`. Give it this tie of `h`, if the pattern still holds it
+ * back. At its origin, the patterns alone decide. */
+static void take_tie(const struct moved_candidate *c,
+                     const struct private_entry *h, struct private_tie *tie,
+                     bool is_suspect)
 {
-    struct rules *r = c->r;
-    struct rules_match *m = c->match;
-    char *absolute = mem_join(r->top, c->path);
+    char *absolute = mem_join(c->r->top, c->path);
     char *origin = tie->origin != NULL ? mem_strdup(tie->origin)
                                        : mem_join(h->record->path, h->name);
-    const bool is_wanted = is_included(c, tie->owner, origin);
     struct private_tie now = *tie;
-    const char *line;
-    /* At its origin, the patterns alone decide. */
-    const bool is_held = !is_wanted && strcmp(absolute, origin) != 0 &&
-                         moved_pattern_find(r, h, c->path, &now, &line);
 
-    tie->has_ended |=
-        is_wanted && tie->origin != NULL && moved_evidence_is_at(r, h, c->path);
-    if (is_held) {
-        /* The advice names a line only if it is this folder's, and the only
-         * one. */
-        const bool is_advised =
-            m->origin == NULL && directories_inside(r, now.owner) != NULL;
-
-        now.origin = origin;
-        m->line = is_advised ? line : NULL;
-        m->origin =
-            record(r, c->path, c->is_directory, m->is_suspect, &now)->origin;
+    now.origin = origin;
+    if (is_included(c, tie->owner, origin)) {
+        tie->has_ended = tie->origin != NULL && h == find_own(c);
+    } else if (strcmp(absolute, origin) != 0 &&
+               moved_pattern_find(c->r, h, c->path, &now)) {
+        record(c->r, c->path, c->is_directory,
+               (struct private_entry){.ties = &now,
+                                      .is_wildcard = h->is_wildcard,
+                                      .is_suspect = is_suspect});
     }
     free(origin);
     free(absolute);
-    return is_held;
 }
 
-static bool match_entry(const struct moved_candidate *c,
-                        struct private_entry *h)
+static void take_ties(const struct moved_candidate *c,
+                      const struct private_entry *h, bool is_suspect)
 {
-    struct private_tie *tie = h->ties;
-    enum moved_evidence evidence;
-    bool is_held = false;
+    for (struct private_tie *t = private_tie_find_earlier(h->ties); t != NULL;
+         t = private_tie_find_earlier(t->next)) {
+        if (!private_entry_has_lines(find_own(c), t)) {
+            take_tie(c, h, t, is_suspect || h->is_suspect);
+        }
+    }
+}
 
-    while (tie != NULL && is_renewed(c, tie)) {
-        tie = tie->next;
+static void take_moved_ties(const struct moved_candidate *c)
+{
+    bool is_suspect;
+
+    for (const struct private_entry *h = moved_evidence_find(
+             c->r, moved_records(c->r), c->path, c->is_directory, &is_suspect);
+         h != NULL; h = h->next_match) {
+        take_ties(c, h, is_suspect);
     }
-    if (tie == NULL ||
-        h->type == (c->is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY)) {
-        return false;
-    }
-    evidence = moved_evidence_find(c->r, c->r->records, h, c->path);
-    c->match->is_suspect = h->is_suspect || evidence == EVIDENCE_OF_PLACE;
-    for (; evidence != EVIDENCE_NONE && tie != NULL; tie = tie->next) {
-        is_held |=
-            !tie->has_ended && !is_renewed(c, tie) && take_tie(c, h, tie);
-    }
-    c->r->needs_previous |= is_held && !moved_evidence_is_at(c->r, h, c->path);
-    return is_held;
 }
 
 /* Any new entry of a directory whose record is damaged may have been held
  * back. */
-static bool match_damaged(const struct moved_candidate *c)
+static void match_damaged(const struct moved_candidate *c)
 {
     struct rules *r = c->r;
     const struct private_record *own = map_get_text(
         r->records->present, directories_parent(r, c->path)->absolute);
 
-    if (own == NULL || !own->is_damaged || state_is_in_previous(r, c->path) ||
-        strcmp(plain_last_name(c->path), IGNORE_FILE) == 0 ||
-        patterns_name(r, c->path, c->is_directory)) {
-        return false;
+    if (own != NULL && own->is_damaged && !state_is_in_previous(r, c->path) &&
+        strcmp(plain_last_name(c->path), IGNORE_FILE) != 0 &&
+        !patterns_name(r, c->path, c->is_directory)) {
+        r->needs_previous = true;
+        record(r, c->path, c->is_directory,
+               (struct private_entry){.ties =
+                                          &(struct private_tie){.origin = ""}});
     }
-    r->needs_previous = true;
-    c->match->origin = "";
-    c->match->is_suspect = false;
-    (void)record(r, c->path, c->is_directory, false,
-                 &(struct private_tie){.origin = ""});
-    return true;
 }
 
-/* The record of the entry's own path goes first. */
-static bool match_any(const struct moved_candidate *c)
+/* Returns whether a tie from another path holds the entry back. The advice
+ * names a line only if it is this folder's, and the only one. */
+static bool describe(const struct moved_candidate *c,
+                     const struct private_entry *h)
 {
-    const struct private_records *all = moved_records(c->r);
-    struct private_entry *h = moved_evidence_list(c->r, all, c->path), *own;
+    struct rules_match *m = c->match;
 
-    if (h == NULL) {
-        return false;
+    for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
+        if (t->is_met && t->origin != NULL) {
+            const bool is_advised =
+                m->origin == NULL && directories_inside(c->r, t->owner) != NULL;
+
+            m->line = is_advised ? t->line : NULL;
+            m->origin = t->origin;
+            m->is_suspect = h->is_suspect;
+        }
     }
-    own = private_records_find(
-        all->present, directories_parent(c->r, c->path)->absolute, h->name);
-    if (own != NULL && match_entry(c, own)) {
-        return true;
-    }
-    while (h != NULL && (h == own || !match_entry(c, h))) {
-        h = h->next_namesake;
-    }
-    return h != NULL;
+    return m->origin != NULL;
 }
 
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m)
 {
-    const struct moved_candidate c = {r, path, is_directory, m, NULL};
+    const struct moved_candidate c = {r, path, is_directory, m};
+    const struct private_records *all = moved_records(r);
+    const struct private_entry *own = NULL;
 
-    if (match_any(&c) || (r->records->has_damage && match_damaged(&c))) {
+    if (all->has_damage) {
+        match_damaged(&c);
+    }
+    if (all->has_damage ||
+        map_get_text(all->names, plain_last_name(path)) != NULL) {
+        own = find_own(&c);
+        if (own != NULL) {
+            take_ties(&c, own, false);
+        }
+        take_moved_ties(&c);
+        own = find_own(&c);
+    }
+    if (own != NULL && describe(&c, own)) {
         return true;
     }
     pack_text(&r->public_paths, path);
     return false;
 }
 
-/* An entry that has not moved since the last walk keeps its ties anyway. */
 void moved_trace(struct rules *r, const char *path, bool is_directory)
 {
-    const struct private_records *all = moved_records(r);
-    const struct private_entry *ignored = private_records_find(
-        all->met, directories_parent(r, path)->absolute, plain_last_name(path));
-
-    if (!moved_evidence_has_stayed(r, all, path)) {
-        (void)match_any(&(struct moved_candidate){
-            r, path, is_directory, &(struct rules_match){0}, ignored});
-    }
+    take_moved_ties(&(struct moved_candidate){r, path, is_directory,
+                                              &(struct rules_match){0}});
 }

@@ -1,93 +1,112 @@
 /* SPDX-License-Identifier: MIT */
+/* A namesake is the recorded entry if it shows two of four signs; see
+ * rank_signs(). If it resembles several entries, public ones included, the
+ * closest resemblance decides. */
 #include "config.h"
 
 #include "engine/local/rules/moved_evidence.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/beneath.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/plain.h"
-#include "engine/local/rules/public_namesakes.h"
-#include "engine/local/rules/sample.h"
 #include "engine/local/rules/state.h"
-#include "engine/local/store/storage_stamp.h"
+#include "engine/local/store/leaves.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
-/* A comparison stops looking for names once this many are missing. */
-enum { MISSING_MAX = 32 };
+/* With so many, listing a directory is quicker than looking for their files. */
+enum { MANY_NAMESAKES = 8 };
 
-/* A recorded entry, and the directory in which a namesake has been met. */
-struct evidence {
-    struct rules *r;
-    const struct private_records *all;
-    const struct private_entry *h;
-    const struct private_record *record;
-    int dir;
-    bool is_new_directory;
-    struct sample_match own, neighbours; /* found in `dir` */
+struct move_signs {
+    bool has_content;    /* it has a sampled file of the entry */
+    bool has_neighbours; /* its directory has files that lay beside the entry */
+    bool is_new;         /* its directory is; after a move, it is itself */
+    bool has_vanished;   /* the entry has vanished from its old path */
 };
 
-/* ---- The old place ------------------------------------------------------- */
+/* How closely a namesake resembles a recorded entry, in rising order. */
+enum resemblance {
+    RESEMBLES_NOTHING,
+    RESEMBLES_PLACE,
+    RESEMBLES_NEIGHBOURS,
+    RESEMBLES_PUBLIC, /* it has a file of a public entry */
+    RESEMBLES_CONTENT,
+    IS_PUBLIC,
+};
 
-static bool has_any_entry(int dir, const struct private_record *record)
+struct move_candidate {
+    struct rules *r;
+    const struct private_records *all;
+    const char *path;
+    bool is_directory;
+    const struct rules_directory *parent;
+    bool is_new, has_new_parent;
+    int dir;             /* of the parent */
+    struct map *listing; /* of `dir`; or NULL */
+};
+
+static enum resemblance rank_signs(const struct move_signs *s)
 {
-    const struct private_entry *h;
-    size_t cursor = 0;
+    const int count =
+        s->has_content + s->has_neighbours + s->is_new + s->has_vanished;
 
-    do {
-        h = map_next(record->entries, &cursor, NULL, NULL);
-    } while (h != NULL && !private_entry_exists(h, dir));
-    return h != NULL;
-}
-
-/* A link that was left at the old path leads to the new one. */
-static bool is_same_directory(int a, int b)
-{
-    struct stat first, second;
-
-    return fstat(a, &first) == 0 && fstat(b, &second) == 0 &&
-           first.st_dev == second.st_dev && first.st_ino == second.st_ino;
-}
-
-/* Whether another directory has taken the old path, as after "mv inbox old;
- * mkdir inbox". */
-static bool is_replaced(const struct evidence *c, int old)
-{
-    struct sample_match left;
-
-    if (!c->is_new_directory || strcmp(c->record->path, c->r->top) == 0 ||
-        has_any_entry(old, c->record)) {
-        return false;
+    if (count < 2) {
+        return RESEMBLES_NOTHING;
     }
-    left = sample_compare_at(old, &c->record->neighbours);
-    return left.present == 0 || (left.equal == 0 && c->neighbours.equal > 0);
+    if (s->has_content) {
+        return RESEMBLES_CONTENT;
+    }
+    return s->has_neighbours ? RESEMBLES_NEIGHBOURS : RESEMBLES_PLACE;
 }
 
-enum former_place { PLACE_HAS_ENTRY, PLACE_LACKS_ENTRY, PLACE_IS_GONE };
+/* ---- The old path -------------------------------------------------------- */
 
-static enum former_place examine_old_place(const struct evidence *c)
+/* A link that was left at the old path may lead to the new one. */
+static bool leads_into_folder(const struct rules *r, const char *path)
 {
-    enum former_place place = PLACE_IS_GONE;
-    int old;
+    char *real = realpath(path, NULL);
+    const bool leads = real != NULL && strcmp(real, path) != 0 &&
+                       directories_inside(r, real) != NULL;
 
-    if (c->record->has_departed) {
-        return PLACE_IS_GONE;
-    }
-    old = directories_open_at(c->r, c->record->path);
-    if (old >= 0 && !is_same_directory(old, c->dir)) {
-        if (private_entry_exists(c->h, old)) {
-            place = PLACE_HAS_ENTRY;
-        } else if (!is_replaced(c, old)) {
-            place = PLACE_LACKS_ENTRY;
-        }
+    free(real);
+    return leads;
+}
+
+static enum old_path read_old_path(const struct rules *r,
+                                   const struct private_entry *h)
+{
+    const struct private_record *record = h->record;
+    const int old =
+        record->has_departed ? -1 : directories_open_at(r, record->path);
+    enum old_path state = OLD_WAS_EMPTIED;
+
+    if (old < 0 || leads_into_folder(r, record->path)) {
+        state = OLD_IS_GONE;
+    } else if (private_entry_exists(h, old)) {
+        state = OLD_HAS_ENTRY;
+    } else if (strcmp(record->path, r->top) == 0 ||
+               private_record_is_in(record, old)) {
+        state = OLD_LACKS_ENTRY;
     }
     fd_close(old);
-    return place;
+    return state;
+}
+
+static enum old_path examine_old_path(const struct move_candidate *n,
+                                      struct private_entry *h)
+{
+    if (h->old_path == OLD_IS_UNKNOWN) {
+        h->old_path = read_old_path(n->r, h);
+    }
+    return h->old_path;
 }
 
 /* Whether this scan is the folder's first that could miss the entry. A shared
@@ -101,308 +120,273 @@ static bool is_first_look(struct rules *r, const struct private_record *record)
            !directories_is_new(r, r->root);
 }
 
-/* ---- The new place ------------------------------------------------------- */
+/* ---- The signs ----------------------------------------------------------- */
 
-/* Compare the samples of all entries of the record. `present` counts their
- * names. */
-static struct sample_match compare_entries(const struct evidence *c)
+/* One equal file among many, such as a licence, is not enough. Nor is a
+ * subdirectory, which may have moved by itself. */
+static bool has_neighbours(const struct move_candidate *n,
+                           const struct private_record *record)
 {
-    struct sample_match total = {0};
-    const struct private_entry *h;
-    size_t cursor = 0;
-    unsigned missing = 0;
+    const struct sample_match files =
+        sample_compare_listed(n->dir, &record->neighbours.files, n->listing);
 
-    while ((h = map_next(c->record->entries, &cursor, NULL, NULL)) != NULL) {
-        const struct sample_match n = sample_compare_at(c->dir, &h->sample);
-
-        if (missing < MISSING_MAX && private_entry_exists(h, c->dir)) {
-            total.present++;
-        } else {
-            missing++;
-        }
-        total.all += n.all;
-        total.equal += n.equal;
-    }
-    return total;
+    return files.equal > 0 && 4 * files.equal >= files.all &&
+           !sample_lacks_top_files(&files);
 }
 
-/* Renaming a file changes its ctime but not its mtime, while renaming its
- * directory changes neither. That tells "mv inbox/a.jpg rome" from "mv inbox
- * rome; mkdir inbox". One untouched entry outweighs the others. */
-static bool were_moved_singly(const struct evidence *c)
+/* Whether a new directory can be a copy of the recorded one, whose files may
+ * have been removed or edited. No directory is copied into itself. */
+static bool may_be_copy(const struct move_candidate *n,
+                        const struct private_record *record)
 {
-    const int64_t recorded_ns = c->record->ctime_ns;
-    const struct private_entry *h;
-    struct storage_stamp now;
-    bool is_any_moved = false;
-    size_t cursor = 0;
-
-    while ((h = map_next(c->record->entries, &cursor, NULL, NULL)) != NULL) {
-        if (private_entry_stamp(h, c->dir, &now)) {
-            if (now.ctime_ns <= recorded_ns) {
-                return false;
-            }
-            is_any_moved |= now.mtime_ns <= recorded_ns;
-        }
-    }
-    return is_any_moved;
-}
-
-/* The number of sampled neighbours that a whole copy would have. */
-static unsigned count_expected(const struct evidence *c)
-{
-    const int old = directories_open_at(c->r, c->record->path);
-    struct storage_stamp copy = {.ctime_ns = INT64_MAX};
-    unsigned excused;
-
-    (void)private_entry_stamp(c->h, c->dir, &copy);
-    excused = sample_count_excused(c->dir, old, copy.ctime_ns,
-                                   &c->record->neighbours);
-    fd_close(old);
-    return c->neighbours.all - excused;
-}
-
-/* Whether the directory has at least half of them. */
-static bool has_neighbours(const struct evidence *c)
-{
-    const struct sample_match *n = &c->neighbours;
-
-    return n->present > 0 &&
-           (2 * n->present >= n->all || 2 * n->present >= count_expected(c));
-}
-
-/* For a directory with nothing but private entries. Picking some of a
- * wildcard's files publishes them. */
-static bool has_entries(const struct evidence *c,
-                        const struct sample_match *entries)
-{
-    const size_t count = map_count(c->record->entries);
-    const size_t needed = c->h->is_wildcard ? count : (count + 1) / 2;
-
-    return entries->equal > 0 && entries->present >= needed;
-}
-
-/* Whether the directory looks like the recorded one as a whole. The entry's own
- * content is not enough, since a copy of the entry alone is published. Nor is
- * one equal neighbour, such as a licence. A published directory needs both,
- * because it may be an old copy that has gone its own way. */
-static bool has_same_files(const struct evidence *c,
-                           const struct sample_match *entries)
-{
-    const struct sample_match *n = &c->neighbours;
-
-    if (n->all == 0 || (c->own.equal > 0 && count_expected(c) == 0)) {
-        return c->is_new_directory && has_entries(c, entries);
-    }
-    if (c->own.equal > 0) {
-        return (c->is_new_directory || n->equal > 0) && has_neighbours(c);
-    }
-    if (!c->is_new_directory || (c->own.all > 0 && c->own.present == 0)) {
-        return false;
-    }
-    return 2 * n->equal > n->present && has_neighbours(c) &&
-           !sample_lacks_top_files(n);
-}
-
-/* The comparison of a record with thousands of entries serves all of them. */
-static const struct sample_match *entries_in(const struct evidence *c,
-                                             const struct rules_directory *d)
-{
-    struct private_record *record = c->h->record;
-
-    if (record->compared_with != d) {
-        record->compared_with = d;
-        record->comparison = compare_entries(c);
-        record->were_moved_singly = were_moved_singly(c);
-    }
-    return &record->comparison;
-}
-
-/* A copy may have been pruned of the sampled neighbours, so look for its own
- * files in the original. No directory is copied into itself, however: that is
- * "cp app README release". */
-static bool is_pruned_copy(const struct evidence *c,
-                           const struct rules_directory *d)
-{
+    struct sample_match files;
     struct buf sample;
-    bool is;
     int old;
 
-    if (!c->is_new_directory || c->own.equal == 0 ||
-        mounts_is_below(d->absolute, c->record->path)) {
+    if (buf_length(&record->neighbours.files) == 0) {
+        return true;
+    }
+    if (mounts_is_below(n->parent->absolute, record->path)) {
         return false;
     }
     buf_init(&sample, PACK_MAX);
-    sample_take_others(c->dir, c->record->entries, &sample);
-    old = directories_open_at(c->r, c->record->path);
-    is = sample_has_any(old, &sample);
+    sample_take_others(n->dir, record->entries, &sample);
+    old = directories_open_at(n->r, record->path);
+    files = sample_compare_at(old, &sample);
     fd_close(old);
     buf_close(&sample);
+    return files.equal > 0 || 2 * files.present >= files.all;
+}
+
+/* Files that are moved away from a wildcard one by one are published. */
+static bool has_left_wildcard(const struct move_candidate *n,
+                              struct private_entry *h,
+                              const struct sample_match *own)
+{
+    const enum old_path old = examine_old_path(n, h);
+    const bool was_taken_out = old == OLD_LACKS_ENTRY || old == OLD_WAS_EMPTIED;
+
+    return h->is_wildcard && was_taken_out &&
+           (!n->has_new_parent || own->renamed == own->equal);
+}
+
+/* Deleting a single ignored file says nothing about one with other content. And
+ * an old path is not touched without a reason, since its disk may hang. */
+static bool has_vanished(const struct move_candidate *n,
+                         struct private_entry *h, bool has_content)
+{
+    const bool counts_alone =
+        has_content || n->is_directory || n->all->is_for_group;
+    enum old_path old;
+
+    if (!has_content && !is_first_look(n->r, h->record)) {
+        return false;
+    }
+    old = examine_old_path(n, h);
+    return old == OLD_LACKS_ENTRY ? counts_alone : old != OLD_HAS_ENTRY;
+}
+
+static enum resemblance compare_private(const struct move_candidate *n,
+                                        struct private_entry *h)
+{
+    const struct sample_match own =
+        sample_compare_listed(n->dir, private_entry_sample(h), n->listing);
+    struct move_signs s = {.has_content = own.equal > 0,
+                           .has_neighbours = has_neighbours(n, h->record),
+                           .is_new = n->has_new_parent,
+                           .has_vanished = has_vanished(n, h, own.equal > 0)};
+
+    h->is_found |= own.same_inode > 0;
+    if (s.has_content && !s.has_neighbours && has_left_wildcard(n, h, &own)) {
+        return IS_PUBLIC;
+    }
+    if (s.has_vanished) {
+        s.is_new |= n->is_new;
+    } else if (s.is_new && s.has_content && !s.has_neighbours) {
+        s.is_new = may_be_copy(n, h->record);
+    }
+    return rank_signs(&s);
+}
+
+/* A private directory may be a copy of a public one with more files, and a
+ * sample sees only some. So the public one wins only if it has moved. */
+static enum resemblance compare_public(const struct move_candidate *n,
+                                       struct private_entry *h)
+{
+    const struct sample_match own =
+        sample_compare_listed(n->dir, &h->sample.files, n->listing);
+
+    if (h->ties != NULL || own.equal == 0) {
+        return RESEMBLES_NOTHING;
+    }
+    if (2 * own.unchanged <= own.all) {
+        return RESEMBLES_PUBLIC;
+    }
+    return !n->is_directory || examine_old_path(n, h) != OLD_HAS_ENTRY
+               ? IS_PUBLIC
+               : RESEMBLES_PUBLIC;
+}
+
+/* ---- Published content --------------------------------------------------- */
+
+/* Returns the set of the roots and the sizes of the previous version's files.
+ */
+static const struct map *index_previous(struct rules *r)
+{
+    const struct manifest *m = r->setup.previous;
+
+    if (r->published_roots == NULL) {
+        r->published_roots = map_new();
+        for (size_t i = 0; i < m->file_count; i++) {
+            const struct manifest_file *f = &m->files[i];
+
+            (void)map_put(r->published_roots, f->root, sizeof f->root, r);
+            (void)map_put(r->published_roots, &f->size, sizeof f->size, r);
+        }
+    }
+    return r->published_roots;
+}
+
+bool moved_evidence_is_published(struct rules *r, const char *path)
+{
+    struct stat status;
+    const int fd = beneath_open_file(r->fd, path, O_RDONLY, &status);
+    const uint64_t size = fd >= 0 ? (uint64_t)status.st_size : 0;
+    uint8_t root[MANIFEST_HASH];
+    const bool is = size > 0 && r->setup.previous != NULL &&
+                    map_get(index_previous(r), &size, sizeof size) != NULL &&
+                    leaves_hash_file(fd, size, root) &&
+                    map_get(index_previous(r), root, sizeof root) != NULL;
+
+    fd_close(fd);
     return is;
+}
+
+/* Whether `h` was ignored only after it had been published, and has moved. Its
+ * content is public then, but its later changes must stay private. */
+static bool was_spared(const struct move_candidate *n, struct private_entry *h)
+{
+    char *absolute = mem_join(h->record->path, h->name);
+    const char *old_path = directories_inside(n->r, absolute);
+    const bool was_published =
+        state_is_in_previous(n->r, old_path != NULL ? old_path : n->path);
+
+    free(absolute);
+    return was_published && examine_old_path(n, h) != OLD_HAS_ENTRY;
 }
 
 /* ---- Deciding ------------------------------------------------------------ */
 
-/* Moving files away from a wildcard publishes them. */
-static bool has_left_wildcard(const struct evidence *c)
+/* A line such as "__pycache__" hides thousands of namesakes. An entry that it
+ * hides too can gain nothing from them. */
+static bool needs_comparison(const struct move_candidate *n,
+                             const struct private_entry *own,
+                             const struct private_entry *h)
 {
-    const int old = c->record->were_moved_singly && c->h->is_wildcard
-                        ? directories_open_at(c->r, c->record->path)
-                        : -1;
-    const bool has = old >= 0 && !private_entry_exists(c->h, old) &&
-                     c->neighbours.equal == 0;
+    const struct private_tie *tie = private_tie_find_earlier(h->ties);
 
-    fd_close(old);
-    return has;
+    while (tie != NULL && private_entry_has_lines(own, tie)) {
+        tie = private_tie_find_earlier(tie->next);
+    }
+    return tie != NULL && h != own &&
+           h->type != (n->is_directory ? PRIVATE_FILE : PRIVATE_DIRECTORY);
 }
 
-/* An unpublished file that left before its neighbours were sampled counts as
- * gone with its directory, but that directory is still published. */
-static bool has_returned_alone(const struct evidence *c,
-                               const struct rules_directory *d)
+/* Each scan meets the same entries again, so those must be quick. */
+static bool has_stayed(const struct move_candidate *n,
+                       const struct private_entry *own)
 {
-    return c->all->is_for_group && c->neighbours.all == 0 &&
-           !c->is_new_directory && strcmp(d->absolute, c->record->path) == 0;
+    const struct buf *sample = private_entry_sample(own);
+
+    if (private_tie_find_earlier(own->ties) != NULL) {
+        return buf_length(sample) == 0 || sample_has_any(n->dir, sample);
+    }
+    return buf_length(&own->sample.files) > 0 &&
+           sample_is_current(n->dir, &own->sample.files);
 }
 
-static bool fits_new_entry(const struct evidence *c,
-                           const struct rules_directory *d)
+/* Returns the list of the closest private entries, and sets `*best`. */
+static struct private_entry *find_closest(struct move_candidate *n,
+                                          const struct private_entry *own,
+                                          struct private_entry *h,
+                                          enum resemblance *best)
 {
-    const struct sample_match *entries = entries_in(c, d);
-    const bool has_content =
-        c->own.equal > 0 || 2 * entries->equal > entries->all;
-    const bool is_first = is_first_look(c->r, c->record);
-    enum former_place old;
+    struct private_entry *closest = NULL;
 
-    if ((is_first && has_left_wildcard(c)) || has_returned_alone(c, d)) {
-        return false;
+    for (unsigned count = 0; h != NULL; h = h->next_namesake) {
+        enum resemblance rank;
+
+        if (!needs_comparison(n, own, h)) {
+            continue;
+        }
+        if (++count == MANY_NAMESAKES) {
+            n->listing = map_new();
+        }
+        rank = compare_private(n, h);
+        if (rank != RESEMBLES_NOTHING && rank >= *best) {
+            h->next_match = rank == *best ? closest : NULL;
+            closest = h;
+            *best = rank;
+        }
     }
-    if (has_same_files(c, entries) || is_pruned_copy(c, d)) {
-        return true;
-    }
-    /* Do not touch the old path without a reason: its disk may hang. */
-    if (!has_content && !is_first) {
-        return false;
-    }
-    old = examine_old_place(c);
-    if (old == PLACE_LACKS_ENTRY) { /* the entry was moved by itself */
-        return (c->own.equal > 0 && !c->h->is_wildcard) ||
-               (is_first && c->all->is_for_group);
-    }
-    return old == PLACE_IS_GONE;
+    return closest;
 }
 
-/* A directory may have replaced a published one. A copy of a directory may also
- * have been published in part while it was being made. */
-static bool fits_published_entry(const struct evidence *c)
+static bool is_public(const struct move_candidate *n,
+                      struct private_entry *closest, enum resemblance rank)
 {
-    const struct sample_match *n = &c->neighbours;
-    const bool has_own = c->own.equal > 0;
+    struct private_entry *h = map_get_text(n->all->public_names, closest->name);
 
-    if (c->h->type == PRIVATE_DIRECTORY && has_own && n->equal > 0 &&
-        has_neighbours(c)) {
-        return true;
+    while (h != NULL && compare_public(n, h) < rank) {
+        h = h->next_public;
     }
-    if (has_own || (2 * n->equal > n->all && is_first_look(c->r, c->record))) {
-        return examine_old_place(c) == PLACE_IS_GONE;
-    }
-    return false;
+    return h != NULL || rank == IS_PUBLIC ||
+           (!was_spared(n, closest) &&
+            moved_evidence_is_published(n->r, n->path));
 }
 
-/* If the recorded entry is itself published with its old content, that content
- * proves nothing: its later changes must stay private. */
-static bool has_public_content(struct rules *r, const struct private_entry *h,
-                               const char *path)
+/* `own` is the entry that is recorded at the namesake's path, or NULL. */
+static struct private_entry *find_matches(struct move_candidate *n,
+                                          const struct private_entry *own,
+                                          struct private_entry *first,
+                                          bool *is_suspect)
 {
-    char *absolute = mem_join(h->record->path, h->name);
-    const char *old_path = directories_inside(r, absolute);
-    const bool may_be_own =
-        state_is_in_previous(r, old_path != NULL ? old_path : path);
+    const bool was_public = own != NULL && own->ties == NULL;
+    enum resemblance rank = RESEMBLES_NOTHING;
+    struct private_entry *closest;
 
-    free(absolute);
-    return !may_be_own && public_namesakes_has_content(r, path);
+    n->has_new_parent = !was_public && directories_is_new(n->r, n->parent);
+    n->is_new = own == NULL && !state_is_in_previous(n->r, n->path);
+    closest = find_closest(n, own, first, &rank);
+    n->r->needs_previous |= closest != NULL;
+    *is_suspect = rank != RESEMBLES_CONTENT;
+    return closest != NULL && !is_public(n, closest, rank) ? closest : NULL;
 }
 
-bool moved_evidence_is_at(struct rules *r, const struct private_entry *h,
-                          const char *path)
-{
-    return !h->record->has_departed &&
-           strcmp(h->record->path, directories_parent(r, path)->absolute) == 0;
-}
-
-enum moved_evidence moved_evidence_find(struct rules *r,
-                                        const struct private_records *all,
-                                        struct private_entry *h,
-                                        const char *path)
-{
-    const struct rules_directory *d = directories_parent(r, path);
-    struct evidence c = {.r = r, .all = all, .h = h, .record = h->record};
-    bool fits, has_own, has_content;
-
-    if (h->has_ended || moved_evidence_is_at(r, h, path)) {
-        return h->has_ended ? EVIDENCE_NONE : EVIDENCE_FULL;
-    }
-    c.dir = directories_open_at(r, d->absolute);
-    c.is_new_directory = directories_is_new(r, d);
-    c.own = sample_compare_at(c.dir, &h->sample);
-    c.neighbours = sample_compare_at(c.dir, &h->record->neighbours);
-    fits = state_is_in_previous(r, path) ? fits_published_entry(&c)
-                                         : fits_new_entry(&c, d);
-    has_own = c.own.equal > 0;
-    /* Most entries of a wildcard have no sample of their own. */
-    has_content =
-        has_own || (fits && c.own.all == 0 && entries_in(&c, d)->equal > 0);
-    fd_close(c.dir);
-    if (!fits || public_namesakes_has(r, all, path, has_own) ||
-        has_public_content(r, h, path)) {
-        return EVIDENCE_NONE;
-    }
-    h->is_found |= has_own;
-    return has_content ? EVIDENCE_FULL : EVIDENCE_OF_PLACE;
-}
-
-bool moved_evidence_has_stayed(struct rules *r,
-                               const struct private_records *all,
-                               const char *path)
-{
-    const char *name = plain_last_name(path);
-    const char *directory = directories_parent(r, path)->absolute;
-    const struct private_entry *own =
-        private_records_find(all->present, directory, name);
-    bool has;
-    int dir;
-
-    /* Only a private namesake could have taken its place. */
-    if (own == NULL || buf_length(&own->sample) == 0 ||
-        (map_get_text(all->names, name) == own && own->next_namesake == NULL)) {
-        return own != NULL;
-    }
-    dir = directories_open_at(r, directory);
-    has = sample_has_any(dir, &own->sample);
-    fd_close(dir);
-    return has;
-}
-
-/* At an entry's origin, the patterns alone decide. And each scan meets the same
- * public namesakes, so those must be quick. */
-struct private_entry *moved_evidence_list(struct rules *r,
+struct private_entry *moved_evidence_find(struct rules *r,
                                           const struct private_records *all,
-                                          const char *path)
+                                          const char *path, bool is_directory,
+                                          bool *is_suspect)
 {
-    const char *name = plain_last_name(path);
-    struct private_entry *first = map_get_text(all->names, name);
-    const struct private_entry *own;
+    struct private_entry *first =
+        map_get_text(all->names, plain_last_name(path));
+    struct move_candidate n = {
+        .r = r, .all = all, .path = path, .is_directory = is_directory};
+    struct private_entry *own, *matches = NULL;
 
     if (first == NULL) {
         return NULL;
     }
-    own = private_records_find(all->present,
-                               directories_parent(r, path)->absolute, name);
-    if (own == NULL) {
-        return public_namesakes_is_current(r, all, path) ? NULL : first;
+    n.parent = directories_parent(r, path);
+    own = private_records_find(all, n.parent->absolute, first->name);
+    if (first == own && own->next_namesake == NULL) {
+        return NULL;
     }
-    if (private_entry_has_moved(own)) {
-        return first;
+    n.dir = directories_open_at(r, n.parent->absolute);
+    if (own == NULL || !has_stayed(&n, own)) {
+        matches = find_matches(&n, own, first, is_suspect);
     }
-    return moved_evidence_has_stayed(r, all, path) ? NULL : first;
+    map_free(n.listing, free);
+    fd_close(n.dir);
+    return matches;
 }

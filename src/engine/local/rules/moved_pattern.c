@@ -61,17 +61,17 @@ static const struct rules_directory *load_owner(struct rules *r,
     return other->root;
 }
 
-/* Whether `d` is the owner after a move or a copy, whatever its patterns are.
- */
+/* Whether `d` is at least such kin of the owner, whatever its patterns are. */
 static bool is_successor(const struct owner_search *s,
-                         const struct rules_directory *d)
+                         const struct rules_directory *d, enum kinship least)
 {
     struct rules *r = s->r;
     const bool is_foreign = directories_inside(r, s->tie->owner) == NULL;
     const bool is_new = d == r->root ? is_foreign && !rules_were_stored(r)
                                      : directories_is_new(r, d);
 
-    return is_new && d->text != NULL && lastnested_is_same(r, s->tie->owner, d);
+    return is_new && d->text != NULL &&
+           lastnested_find_kinship(r, s->tie->owner, d) >= least;
 }
 
 /* Whether `d` has the lines of the tie. Other lines that match count only at
@@ -107,14 +107,12 @@ static const struct rules_directory *find_owner(const struct owner_search *s,
                                                 struct rules_directory *parent)
 {
     const struct rules_directory *owner, *successor = NULL;
-    const bool is_new_file = has_file(patterns_load(s->r, parent)) &&
-                             directories_is_new(s->r, parent);
 
     for (struct rules_directory *d = parent; d != NULL; d = d->parent) {
         if (has_written_lines(s, patterns_load(s->r, d))) {
             return d;
         }
-        successor = is_successor(s, d) ? d : successor;
+        successor = is_successor(s, d, KIN_COPY) ? d : successor;
     }
     owner = find_at_path(s);
     /* The owner still has the pattern, so the entry's directory was moved out
@@ -123,16 +121,12 @@ static const struct rules_directory *find_owner(const struct owner_search *s,
         !directories_exists(s->r, s->h->record->path)) {
         return owner;
     }
-    /* An entry that lay beside the .p2pignore shows where that has gone. */
-    if (owner == NULL && strchr(s->tie->inside, '/') == NULL && is_new_file) {
-        return parent;
-    }
     return successor != NULL ? successor : owner;
 }
 
 /* Make `d` the owner. Returns false if the patterns have ended there. */
 static bool set_owner(const struct owner_search *s,
-                      const struct rules_directory *d, const char **line)
+                      const struct rules_directory *d)
 {
     const struct ignore_hit hit = find_lines(s, d);
 
@@ -140,21 +134,19 @@ static bool set_owner(const struct owner_search *s,
     if (hit.line != NULL && !d->is_remembered) {
         s->tie->lines_sum = hit.lines_sum;
     }
-    *line = hit.line;
+    s->tie->line = hit.line;
     return hit.line != NULL || !has_file(d);
 }
 
 bool moved_pattern_find(struct rules *r, const struct private_entry *h,
-                        const char *path, struct private_tie *tie,
-                        const char **line)
+                        const char *path, struct private_tie *tie)
 {
     const struct owner_search s = {r, h, tie};
     const struct rules_directory *d =
         *tie->inside != '\0' ? find_owner(&s, directories_parent(r, path))
                              : NULL;
 
-    *line = NULL;
-    return d == NULL || set_owner(&s, d, line);
+    return d == NULL || set_owner(&s, d);
 }
 
 /* Returns the new directories with patterns that the finished walk has met. */
@@ -175,7 +167,8 @@ static const struct map *list_new_owners(struct rules *r)
 }
 
 /* Returns the directory that the owner has become, or NULL. It has the pattern
- * still, or else the owner's files. */
+ * still, or else the owner's files. An edit of a mere copy ends nothing here.
+ */
 static const struct rules_directory *
 find_new_owner(const struct owner_search *s)
 {
@@ -186,7 +179,7 @@ find_new_owner(const struct owner_search *s)
         if (has_written_lines(s, d)) {
             return d;
         }
-        successor = is_successor(s, d) ? d : successor;
+        successor = is_successor(s, d, KIN_MOVED) ? d : successor;
     }
     return successor;
 }
@@ -205,5 +198,5 @@ bool moved_pattern_follow(struct rules *r, const struct private_entry *h,
     if (d == NULL && has_path(tie)) {
         tie->owner = lastnested_departed_name(r, tie->owner);
     }
-    return d == NULL || set_owner(&s, d, &(const char *){NULL});
+    return d == NULL || set_owner(&s, d);
 }

@@ -6,7 +6,7 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
-/* Store all->met in r->batch. `is_whole`: the walk has skipped no directory.
+/* Store the records in r->batch. `is_whole`: the walk has skipped no directory.
  * `is_search`: it would have met any entry that has moved, so the recorded ones
  * that are missing count as departed. */
 void moved_store(struct rules *r, struct private_records *all, bool is_whole,

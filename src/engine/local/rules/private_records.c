@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* A row is packed (pack.h) as the two times and the directory's sample,
- * followed by its entries and then its namesakes, sorted by name. Its key ends
- * in the directory. For a departed record, "//" and a checksum of the names
- * follow, so that a directory that is made and deleted again and again leaves
- * only one. Such a record has `sought_levels` in place of the mtime. */
+/* A row is packed (pack.h) as `sought_levels` and the two samples, followed by
+ * the entries, sorted by name. Its key ends in the directory. For a departed
+ * record, "//" and a checksum of the names follow, so that a directory that is
+ * made and deleted again and again leaves only one. */
 #include "config.h"
 
 #include "engine/local/rules/private_records.h"
@@ -18,7 +17,6 @@
 #include "engine/local/disk/crc32c.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/rules/sample.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -27,9 +25,77 @@
 #define IGNORED_PREFIX "private in "
 #define UNPUBLISHED_PREFIX "unlisted in %s\n" /* group */
 
-/* A wildcard may hide thousands of entries, and a few identify their
- * directory. */
-enum { SAMPLED_WILDCARDS = 4 };
+/* ---- Ties ---------------------------------------------------------------- */
+
+/* Returns the copy, and moves `*end` behind it. */
+static const char *append(char **end, const char *text)
+{
+    const char *start = *end;
+
+    *end = stpcpy(*end, text) + 1;
+    return start;
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+/* The strings lie behind the copy. */
+struct private_tie *private_entry_add_tie(struct private_entry *h,
+                                          const struct private_tie *tie)
+{
+    const char *owner = or_empty(tie->owner), *inside = or_empty(tie->inside);
+    struct private_tie **at = &h->ties;
+    char *end;
+
+    for (; *at != NULL; at = &(*at)->next) {
+        if (strcmp((*at)->inside, inside) == 0 &&
+            strcmp((*at)->owner, owner) == 0 &&
+            ((*at)->origin == NULL) == (tie->origin == NULL)) {
+            return *at;
+        }
+    }
+    *at = mem_alloc(sizeof **at + strlen(owner) + strlen(inside) +
+                    strlen(or_empty(tie->origin)) + 3);
+    end = (char *)(*at + 1);
+    **at = (struct private_tie){.lines_sum = tie->lines_sum,
+                                .is_new = tie->is_new};
+    (*at)->owner = append(&end, owner);
+    (*at)->inside = append(&end, inside);
+    (*at)->origin = tie->origin != NULL ? append(&end, tie->origin) : NULL;
+    return *at;
+}
+
+struct private_tie *private_tie_find_earlier(struct private_tie *tie)
+{
+    while (tie != NULL && (tie->is_new || tie->has_ended)) {
+        tie = tie->next;
+    }
+    return tie;
+}
+
+bool private_entry_has_lines(const struct private_entry *h,
+                             const struct private_tie *tie)
+{
+    const struct private_tie *own =
+        h != NULL && tie->lines_sum != 0 ? h->ties : NULL;
+
+    while (own != NULL && (!own->is_met || own->lines_sum != tie->lines_sum)) {
+        own = own->next;
+    }
+    return own != NULL;
+}
+
+static size_t count_ties(const struct private_entry *h)
+{
+    size_t count = 0;
+
+    for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
+        count += !t->has_ended;
+    }
+    return count;
+}
 
 /* ---- One record ---------------------------------------------------------- */
 
@@ -39,8 +105,8 @@ struct private_record *private_record_new(const char *path)
 
     record->path = mem_strdup(path);
     record->entries = map_new();
-    record->namesakes = map_new();
-    buf_init(&record->neighbours, PACK_MAX);
+    buf_init(&record->wildcards.files, PACK_MAX);
+    buf_init(&record->neighbours.files, PACK_MAX);
     buf_init(&record->stored, PACK_MAX);
     return record;
 }
@@ -53,7 +119,7 @@ static void free_entry(void *entry)
         next = tie->next;
         free(tie);
     }
-    buf_close(&h->sample);
+    buf_close(&h->sample.files);
     free(h);
 }
 
@@ -62,8 +128,8 @@ void private_record_free(void *record)
     struct private_record *k = record;
 
     map_free(k->entries, free_entry);
-    map_free(k->namesakes, free_entry);
-    buf_close(&k->neighbours);
+    buf_close(&k->wildcards.files);
+    buf_close(&k->neighbours.files);
     buf_close(&k->stored);
     free(k->key);
     free(k->path);
@@ -81,109 +147,44 @@ struct private_record *private_record_get(struct map *records, const char *path)
     return record;
 }
 
-/* Returns the copy, and moves `*end` behind it. */
-static const char *append(char **end, const char *text)
+static void copy_sample(struct private_sample *to,
+                        const struct private_sample *from)
 {
-    const char *start = *end;
-
-    *end = stpcpy(*end, text) + 1;
-    return start;
+    buf_clear(&to->files);
+    (void)buf_append(&to->files, buf_head(&from->files),
+                     buf_length(&from->files));
+    to->mtime_ns = from->mtime_ns;
 }
 
-static const char *or_empty(const char *text)
+void private_record_copy_samples(struct private_record *to,
+                                 const struct private_record *from)
 {
-    return text != NULL ? text : "";
-}
-
-struct private_tie *private_entry_find_tie(const struct private_entry *h,
-                                           const struct private_tie *like)
-{
-    struct private_tie *tie = h->ties;
-
-    while (tie != NULL && (strcmp(tie->owner, or_empty(like->owner)) != 0 ||
-                           strcmp(tie->inside, or_empty(like->inside)) != 0)) {
-        tie = tie->next;
-    }
-    return tie;
-}
-
-/* The strings lie behind the copy. */
-struct private_tie *private_entry_add_tie(struct private_entry *h,
-                                          const struct private_tie *tie)
-{
-    const char *owner = or_empty(tie->owner), *inside = or_empty(tie->inside);
-    struct private_tie *copy = private_entry_find_tie(h, tie), **last;
-    char *end;
-
-    if (copy != NULL) {
-        return copy;
-    }
-    copy = mem_alloc(sizeof *copy + strlen(owner) + strlen(inside) +
-                     strlen(or_empty(tie->origin)) + 3);
-    end = (char *)(copy + 1);
-    *copy = (struct private_tie){.lines_sum = tie->lines_sum,
-                                 .is_wildcard = tie->is_wildcard};
-    copy->owner = append(&end, owner);
-    copy->inside = append(&end, inside);
-    copy->origin = tie->origin != NULL ? append(&end, tie->origin) : NULL;
-    h->is_wildcard = tie->is_wildcard && (h->ties == NULL || h->is_wildcard);
-    last = &h->ties;
-    while (*last != NULL) {
-        last = &(*last)->next;
-    }
-    *last = copy;
-    return copy;
-}
-
-bool private_entry_has_moved(const struct private_entry *h)
-{
-    const struct private_tie *tie = h->ties;
-
-    while (tie != NULL && tie->origin == NULL) {
-        tie = tie->next;
-    }
-    return tie != NULL;
-}
-
-static struct map *map_for(const struct private_record *record,
-                           const struct private_entry *h)
-{
-    return h->type == PRIVATE_NEITHER ? record->namesakes : record->entries;
+    copy_sample(&to->wildcards, &from->wildcards);
+    copy_sample(&to->neighbours, &from->neighbours);
 }
 
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry)
 {
-    struct private_entry *h = map_get_text(map_for(record, entry), entry->name);
+    struct private_entry *h = map_get_text(record->entries, entry->name);
 
     if (h == NULL) {
         h = mem_alloc(sizeof *h + strlen(entry->name) + 1);
         *h = (struct private_entry){
             .name = append(&(char *){(char *)(h + 1)}, entry->name),
             .type = entry->type,
+            .is_wildcard = entry->is_wildcard,
             .is_suspect = entry->is_suspect,
             .record = record};
-        buf_init(&h->sample, PACK_MAX);
-        sample_copy(&h->sample, &entry->sample);
-        (void)map_put_text(map_for(record, h), h->name, h);
+        buf_init(&h->sample.files, PACK_MAX);
+        copy_sample(&h->sample, &entry->sample);
+        (void)map_put_text(record->entries, h->name, h);
     }
-    for (const struct private_tie *t = entry->ties; t != NULL; t = t->next) {
-        if (!t->has_ended) {
-            (void)private_entry_add_tie(h, t);
-        }
+    for (const struct private_tie *t = private_tie_find_earlier(entry->ties);
+         t != NULL; t = private_tie_find_earlier(t->next)) {
+        (void)private_entry_add_tie(h, t);
     }
     return h;
-}
-
-void private_record_add_all(struct private_record *record,
-                            const struct map *entries)
-{
-    const struct private_entry *h;
-    size_t cursor = 0;
-
-    while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
-        (void)private_record_add(record, h);
-    }
 }
 
 bool private_entry_exists(const struct private_entry *h, int dir)
@@ -195,87 +196,104 @@ bool private_entry_exists(const struct private_entry *h, int dir)
 
 /* ---- Samples ------------------------------------------------------------- */
 
-void private_record_copy_sample(struct private_record *to,
-                                const struct private_record *from)
+const struct buf *private_entry_sample(const struct private_entry *h)
 {
-    to->mtime_ns = from->mtime_ns;
-    to->ctime_ns = from->ctime_ns;
-    sample_copy(&to->neighbours, &from->neighbours);
+    const bool has_own = buf_length(&h->sample.files) > 0;
+
+    return has_own ? &h->sample.files : &h->record->wildcards.files;
 }
 
-static void sample_entries(const struct map *entries, int dir)
-{
-    struct private_entry *h;
-    unsigned wildcards = 0;
-    size_t cursor = 0;
-
-    while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
-        if (!sample_is_current(dir, &h->sample)) {
-            buf_clear(&h->sample);
-        }
-        wildcards += h->is_wildcard && buf_length(&h->sample) > 0;
-    }
-    for (cursor = 0; (h = map_next(entries, &cursor, NULL, NULL)) != NULL;) {
-        const bool is_wanted = !h->is_wildcard || wildcards < SAMPLED_WILDCARDS;
-
-        if (is_wanted && buf_length(&h->sample) == 0) {
-            sample_take_entry(dir, h->name, &h->sample);
-            wildcards += h->is_wildcard && buf_length(&h->sample) > 0;
-        }
-    }
-}
-
-bool private_entry_stamp(const struct private_entry *h, int dir,
-                         struct storage_stamp *out)
-{
-    struct stat status;
-
-    if (fstatat(dir, h->name, &status, AT_SYMLINK_NOFOLLOW) < 0) {
-        return false;
-    }
-    storage_make_stamp(&status, out);
-    return true;
-}
-
-static int64_t find_latest_ctime(int dir, const struct private_record *record)
-{
-    const struct private_entry *h;
-    struct storage_stamp stamp;
-    int64_t latest = 0;
-    size_t cursor = 0;
-
-    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
-        if (private_entry_stamp(h, dir, &stamp) && stamp.ctime_ns > latest) {
-            latest = stamp.ctime_ns;
-        }
-    }
-    return latest;
-}
-
-static void sample_neighbours(int dir, struct private_record *record)
+/* Empties a sample of `name` that must be taken, and returns whether it must.
+ */
+static bool reset_sample(struct private_sample *s, int dir, const char *name,
+                         bool renews)
 {
     struct storage_stamp stamp = {0};
     struct stat status;
 
-    if (fstat(dir, &status) == 0) {
+    if (!renews && buf_length(&s->files) > 0) {
+        return false;
+    }
+    if (fstatat(dir, name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
         storage_make_stamp(&status, &stamp);
     }
-    if (stamp.mtime_ns != record->mtime_ns ||
-        !sample_is_current(dir, &record->neighbours)) {
-        buf_clear(&record->neighbours);
-        sample_take_others(dir, record->entries, &record->neighbours);
-        record->mtime_ns = stamp.mtime_ns;
-        record->ctime_ns = find_latest_ctime(dir, record);
+    if (stamp.mtime_ns == s->mtime_ns && sample_is_current(dir, &s->files)) {
+        return false;
+    }
+    buf_clear(&s->files);
+    s->mtime_ns = stamp.mtime_ns;
+    return true;
+}
+
+/* Returns the set of the private entries, or of those of wildcards. */
+static struct map *list_private(struct private_record *record,
+                                bool are_wildcards)
+{
+    struct map *names = map_new();
+    struct private_entry *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        if (!h->is_dropped && count_ties(h) > 0 &&
+            (h->is_wildcard || !are_wildcards)) {
+            (void)map_put_text(names, h->name, h);
+        }
+    }
+    return names;
+}
+
+/* A public namesake that the walk has not met may lie in a directory that is
+ * private by now, so it keeps its old sample. */
+void private_record_sample(struct private_record *record, int dir, bool renews)
+{
+    bool has_private = false;
+    struct private_entry *h;
+    struct map *names;
+    size_t cursor = 0;
+
+    while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        const bool is_private = !h->is_dropped && count_ties(h) > 0;
+
+        has_private |= is_private;
+        h->is_wildcard &= is_private;
+        if (h->is_wildcard) {
+            buf_clear(&h->sample.files);
+            h->sample.mtime_ns = 0;
+        } else if ((is_private || h->is_met) &&
+                   reset_sample(&h->sample, dir, h->name, renews)) {
+            sample_take_entry(dir, h->name, &h->sample.files);
+        }
+    }
+    if (has_private && reset_sample(&record->wildcards, dir, ".", renews)) {
+        names = list_private(record, true);
+        sample_take_entries(dir, names, &record->wildcards.files);
+        map_free(names, NULL);
+    }
+    if (has_private && reset_sample(&record->neighbours, dir, ".", renews)) {
+        names = list_private(record, false);
+        sample_take_others(dir, names, &record->neighbours.files);
+        map_free(names, NULL);
     }
 }
 
-void private_record_sample(struct private_record *record, int dir)
+static bool has_unchanged_file(int dir, const struct private_sample *s)
 {
-    sample_entries(record->namesakes, dir);
-    sample_entries(record->entries, dir);
-    if (map_count(record->entries) > 0) {
-        sample_neighbours(dir, record);
+    return sample_compare_at(dir, &s->files).unchanged > 0;
+}
+
+bool private_record_is_in(const struct private_record *record, int dir)
+{
+    const struct private_entry *h;
+    size_t cursor = 0;
+
+    if (has_unchanged_file(dir, &record->neighbours) ||
+        has_unchanged_file(dir, &record->wildcards)) {
+        return true;
     }
+    do {
+        h = map_next(record->entries, &cursor, NULL, NULL);
+    } while (h != NULL && !has_unchanged_file(dir, &h->sample));
+    return h != NULL;
 }
 
 /* ---- Storing ------------------------------------------------------------- */
@@ -287,14 +305,10 @@ static int compare_names(const void *a, const void *b)
     return strcmp((*left)->name, (*right)->name);
 }
 
-static size_t count_ties(const struct private_entry *h)
+static void pack_sample(struct buf *out, const struct private_sample *s)
 {
-    size_t count = 0;
-
-    for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
-        count += !t->has_ended;
-    }
-    return count;
+    pack_number(out, (uint64_t)s->mtime_ns);
+    pack_bytes(out, buf_head(&s->files), buf_length(&s->files));
 }
 
 /* An owner that equals `*owner`, the previous one, is packed as NULL. */
@@ -303,8 +317,9 @@ static void pack_entry(const struct private_entry *h, const char **owner,
 {
     pack_text(out, h->name);
     pack_number(out, h->type);
+    pack_number(out, h->is_wildcard);
     pack_number(out, h->is_suspect);
-    pack_bytes(out, buf_head(&h->sample), buf_length(&h->sample));
+    pack_sample(out, &h->sample);
     pack_number(out, count_ties(h));
     for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
         if (!t->has_ended) {
@@ -312,7 +327,6 @@ static void pack_entry(const struct private_entry *h, const char **owner,
             pack_text(out, t->inside);
             pack_text(out, t->origin);
             pack_number(out, t->lines_sum);
-            pack_number(out, t->is_wildcard);
             *owner = t->owner;
         }
     }
@@ -330,8 +344,7 @@ static uint32_t pack_entries(const struct map *entries, struct buf *out)
 
     while ((h = map_next(entries, &cursor, NULL, NULL)) != NULL) {
         sorted[count] = h;
-        count +=
-            !h->has_ended && (h->type == PRIVATE_NEITHER || count_ties(h) > 0);
+        count += !h->is_dropped;
     }
     qsort(sorted, count, sizeof(struct private_entry *), compare_names);
     for (size_t i = 0; i < count; i++) {
@@ -361,14 +374,11 @@ void private_record_store(struct profiledb_batch *batch,
     char *key;
 
     buf_init(&value, PACK_MAX);
-    pack_number(&value, record->has_departed ? record->sought_levels
-                                             : (uint64_t)record->mtime_ns);
-    pack_number(&value, (uint64_t)record->ctime_ns);
-    pack_bytes(&value, buf_head(&record->neighbours),
-               buf_length(&record->neighbours));
+    pack_number(&value, record->sought_levels);
+    pack_sample(&value, &record->wildcards);
+    pack_sample(&value, &record->neighbours);
     header = buf_length(&value);
     sum = pack_entries(record->entries, &value);
-    (void)pack_entries(record->namesakes, &value);
     is_empty = buf_length(&value) == header && !record->is_damaged;
     key = record->has_departed ? mem_printf("%s%s//%08x", all->prefix,
                                             record->path, (unsigned)sum)
@@ -390,58 +400,80 @@ void private_record_store(struct profiledb_batch *batch,
 
 /* ---- All records --------------------------------------------------------- */
 
-static struct private_entry *add_indexed(struct private_records *all,
-                                         struct private_record *record,
-                                         const struct private_entry *entry)
+struct private_entry *private_records_find(const struct private_records *all,
+                                           const char *directory,
+                                           const char *name)
 {
-    struct map *index =
-        entry->type == PRIVATE_NEITHER ? all->public_names : all->names;
-    const bool is_new =
-        map_get_text(map_for(record, entry), entry->name) == NULL;
-    struct private_entry *h = private_record_add(record, entry);
+    const struct private_record *record = map_get_text(all->present, directory);
 
-    if (is_new) {
-        h->next_namesake = map_put_text(index, h->name, h);
-    }
-    return h;
+    return record != NULL ? map_get_text(record->entries, name) : NULL;
 }
 
 struct private_entry *private_records_add(struct private_records *all,
                                           const char *directory,
                                           const struct private_entry *entry)
 {
-    return add_indexed(all, private_record_get(all->present, directory), entry);
+    struct private_record *record = private_record_get(all->present, directory);
+    struct private_entry *h = map_get_text(record->entries, entry->name);
+    const bool is_listed = h != NULL && h->ties != NULL && !h->ties->is_new;
+
+    h = private_record_add(record, entry);
+    if (!is_listed) {
+        h->next_namesake = map_put_text(all->names, h->name, h);
+    }
+    return h;
 }
 
 struct private_entry *private_records_note(struct private_records *all,
                                            const char *directory,
-                                           const struct private_entry *h)
+                                           const struct private_entry *entry)
 {
+    struct private_record *record = private_record_get(all->present, directory);
+    struct private_entry bare = *entry, *h;
+    struct private_tie *tie, added;
+
+    bare.ties = NULL;
+    h = private_record_add(record, &bare);
+    if (entry->ties == NULL) {
+        h->is_met = true;
+        return h;
+    }
+    if (h->ties == NULL) { /* it may be in the sample of the neighbours */
+        record->neighbours.mtime_ns = record->wildcards.mtime_ns = 0;
+    }
+    h->is_wildcard = entry->is_wildcard && (h->ties == NULL || h->is_wildcard);
+    h->is_suspect = entry->is_suspect && (!h->is_met || h->is_suspect);
+    h->type = entry->type;
+    h->is_met = true;
+    added = *entry->ties;
+    added.is_new = true;
+    tie = private_entry_add_tie(h, &added);
+    tie->lines_sum = added.lines_sum;
+    tie->line = added.line;
+    tie->is_met = true;
+    tie->has_ended = false;
     (void)map_put_text(all->other_names, h->name, all);
-    return private_record_add(private_record_get(all->met, directory), h);
+    return h;
 }
 
-struct private_entry *private_records_find(const struct map *records,
-                                           const char *directory,
-                                           const char *name)
-{
-    const struct private_record *record = map_get_text(records, directory);
-
-    return record != NULL ? map_get_text(record->entries, name) : NULL;
-}
-
-static void unpack_sample(struct unpack *u, struct buf *out)
+static void unpack_sample(struct unpack *u, struct private_sample *out)
 {
     size_t size = 0;
-    const uint8_t *bytes = unpack_bytes(u, &size);
+    const uint8_t *bytes;
 
-    (void)buf_append(out, bytes, size);
+    out->mtime_ns = (int64_t)unpack_number(u);
+    bytes = unpack_bytes(u, &size);
+    (void)buf_append(&out->files, bytes, size);
 }
 
 /* `tie` has the owner of the previous one. */
-static void unpack_ties(struct unpack *u, struct private_entry *h,
-                        struct private_tie *tie)
+static void unpack_entry(struct unpack *u, struct private_entry *h,
+                         struct private_tie *tie)
 {
+    h->type = (enum private_type)unpack_number(u);
+    h->is_wildcard = unpack_number(u) != 0;
+    h->is_suspect = unpack_number(u) != 0;
+    unpack_sample(u, &h->sample);
     for (uint64_t left = unpack_number(u); left > 0 && !u->has_failed; left--) {
         const char *owner = unpack_text(u);
 
@@ -449,7 +481,6 @@ static void unpack_ties(struct unpack *u, struct private_entry *h,
         tie->inside = unpack_text(u);
         tie->origin = unpack_text(u);
         tie->lines_sum = unpack_number(u);
-        tie->is_wildcard = unpack_number(u) != 0;
         (void)private_entry_add_tie(h, tie);
     }
 }
@@ -458,27 +489,25 @@ static void unpack_ties(struct unpack *u, struct private_entry *h,
 static bool unpack_record(struct private_records *all,
                           struct private_record *record, struct unpack u)
 {
-    const uint64_t first = unpack_number(&u);
     struct private_tie tie = {0};
 
-    if (record->has_departed) {
-        record->sought_levels = (unsigned)first;
-    } else {
-        record->mtime_ns = (int64_t)first;
-    }
-    record->ctime_ns = (int64_t)unpack_number(&u);
+    record->sought_levels = (unsigned)unpack_number(&u);
+    unpack_sample(&u, &record->wildcards);
     unpack_sample(&u, &record->neighbours);
     while (u.left > 0 && !u.has_failed) {
-        struct private_entry h = {.name = unpack_text(&u)}, *added;
+        const char *name = unpack_text(&u);
+        struct private_entry *h;
 
-        h.type = (enum private_type)unpack_number(&u);
-        h.is_suspect = unpack_number(&u) != 0;
-        if (h.name == NULL) {
+        if (name == NULL || map_get_text(record->entries, name) != NULL) {
             return false;
         }
-        added = add_indexed(all, record, &h);
-        unpack_sample(&u, &added->sample);
-        unpack_ties(&u, added, &tie);
+        h = private_record_add(record, &(struct private_entry){.name = name});
+        unpack_entry(&u, h, &tie);
+        if (h->ties != NULL) {
+            h->next_namesake = map_put_text(all->names, name, h);
+        } else {
+            h->next_public = map_put_text(all->public_names, name, h);
+        }
     }
     return !u.has_failed;
 }
@@ -517,7 +546,6 @@ int private_records_load(struct profiledb *db, const char *group,
                                 : mem_strdup(IGNORED_PREFIX),
         .present = map_new(),
         .departed = map_new(),
-        .met = map_new(),
         .names = map_new(),
         .public_names = map_new(),
         .other_names = map_new()};
@@ -533,7 +561,6 @@ void private_records_free(struct private_records *all)
         map_free(all->other_names, NULL);
         map_free(all->public_names, NULL);
         map_free(all->names, NULL);
-        map_free(all->met, private_record_free);
         map_free(all->departed, private_record_free);
         map_free(all->present, private_record_free);
         free(all->prefix);

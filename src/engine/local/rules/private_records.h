@@ -4,8 +4,9 @@
  *
  * There is one record for each directory that has such entries, or public
  * namesakes of them, whichever folder it lies in. Ignored entries have one set
- * of records, and the unpublished files of each group another. Paths are
- * absolute. */
+ * of records, and the unpublished files of each group another. A walk adds what
+ * it meets to the loaded records, and moved_store.c removes what is gone. Paths
+ * are absolute. */
 #ifndef P2P_ENGINE_RULES_PRIVATE_RECORDS_H
 #define P2P_ENGINE_RULES_PRIVATE_RECORDS_H
 
@@ -18,16 +19,9 @@
 struct map;
 struct profiledb;
 struct profiledb_batch;
-struct rules_directory;
-struct storage_stamp;
 
-/* The values are stored. PRIVATE_NEITHER is the type of a public namesake. */
-enum private_type {
-    PRIVATE_FILE,
-    PRIVATE_DIRECTORY,
-    PRIVATE_EITHER,
-    PRIVATE_NEITHER
-};
+/* The values are stored. */
+enum private_type { PRIVATE_FILE, PRIVATE_DIRECTORY, PRIVATE_EITHER };
 
 /* Ties an entry to the patterns of one .p2pignore that have hidden it. */
 struct private_tie {
@@ -38,46 +32,59 @@ struct private_tie {
     const char *owner, *inside;
     const char *origin; /* where they matched; NULL: at the entry's path */
     uint64_t lines_sum; /* as in struct ignore_hit; 0 if unknown */
-    bool is_wildcard;   /* none of them spells out the entry's name */
-    bool has_ended;     /* it will not be stored */
+
+    /* Not stored. */
+    const char *line;    /* one of the patterns; or NULL */
+    bool is_met, is_new; /* this walk has confirmed it, or added it */
+    bool has_ended;
+};
+
+struct private_sample {
+    struct buf files; /* relative to the record's directory */
+    int64_t mtime_ns; /* of the entry or the directory, when it was taken */
+};
+
+/* What has become of an entry at its recorded path. */
+enum old_path {
+    OLD_IS_UNKNOWN,
+    OLD_HAS_ENTRY,
+    OLD_LACKS_ENTRY,
+    OLD_WAS_EMPTIED, /* or replaced, as by "mv inbox old; mkdir inbox" */
+    OLD_IS_GONE,
 };
 
 struct private_entry {
     const char *name;
     enum private_type type;
-    bool is_suspect; /* it was held back without the recorded content */
-    struct private_tie *ties; /* it is private until all have ended */
-    struct buf sample;        /* of its files, relative to its directory */
+    bool is_wildcard; /* no pattern spells out its name */
+    bool is_suspect;  /* it was held back without the recorded content */
+    struct private_tie *ties; /* without any, it is a public namesake */
+    struct private_sample sample;
 
     /* Not stored. */
     struct private_record *record;
-    struct private_entry *next_namesake;
-    bool is_wildcard; /* all its ties are */
-    bool is_found;    /* this walk has met its content at another path */
-    bool has_ended;   /* it is no longer private, and will not be stored */
+    struct private_entry *next_namesake, *next_public, *next_match;
+    enum old_path old_path; /* set by moved_evidence.c */
+    bool is_met;            /* by this walk, at its path */
+    bool is_found;          /* by this walk, at another path */
+    bool is_dropped;        /* it will not be stored */
 };
 
 struct private_record {
     char *path;
-    /* The entries were missing from `path` at a scan. Wherever they have been
-     * sought since, only their samples identify them. */
+    /* The entries were missing from `path` at a scan. The outermost folder that
+     * has sought them lies `sought_levels` above it. */
     bool has_departed;
-    /* With `has_departed`: the outermost folder that has sought them lies so
-     * many levels above `path`. */
     unsigned sought_levels;
-    bool is_damaged;       /* its entries are unknown */
-    int64_t mtime_ns;      /* of the directory, when it was sampled */
-    int64_t ctime_ns;      /* the latest of its entries at that time */
-    struct buf neighbours; /* a sample of the directory's other files */
-    /* Both are name -> struct private_entry. */
-    struct map *entries, *namesakes;
+    bool is_damaged;     /* its entries are unknown */
+    struct map *entries; /* by name */
+    /* A wildcard may hide thousands of entries, so they share one sample. */
+    struct private_sample wildcards;
+    struct private_sample neighbours; /* of the files that are not entries */
+
+    /* Not stored. */
     char *key;         /* of its row, or NULL */
     struct buf stored; /* the row as it was loaded */
-
-    /* The last result of moved_evidence.c for all entries. */
-    const struct rules_directory *compared_with;
-    struct sample_match comparison;
-    bool were_moved_singly;
 };
 
 struct private_records {
@@ -85,8 +92,7 @@ struct private_records {
     char *prefix;         /* of the keys */
     struct map *present;  /* path -> struct private_record */
     struct map *departed; /* the same, by key */
-    struct map *met;      /* the same by path, as the running walk finds them */
-    /* Both are name -> list of struct private_entry, without those of `met`. */
+    /* Both are name -> list of the entries from before the walk. */
     struct map *names, *public_names;
     struct map *other_names; /* set of further names that count as private */
     bool has_damage;         /* some record is damaged */
@@ -98,17 +104,17 @@ struct private_records {
 int private_records_load(struct profiledb *db, const char *group,
                          struct private_records **out);
 void private_records_free(struct private_records *all); /* NULL is allowed */
-/* Add a copy of `entry` to the present record of `directory`. Returns as
- * private_record_add(). */
+/* Add a private entry to the present record of `directory`, as if it had been
+ * loaded. Returns as private_record_add(). */
 struct private_entry *private_records_add(struct private_records *all,
                                           const char *directory,
                                           const struct private_entry *entry);
-/* The same for `met`. */
+/* The same for an entry that the walk has met, with one tie or none. */
 struct private_entry *private_records_note(struct private_records *all,
                                            const char *directory,
-                                           const struct private_entry *h);
-/* Returns the private entry `name` in a map of records by path, or NULL. */
-struct private_entry *private_records_find(const struct map *records,
+                                           const struct private_entry *entry);
+/* Returns the present entry `name` of `directory`, or NULL. */
+struct private_entry *private_records_find(const struct private_records *all,
                                            const char *directory,
                                            const char *name);
 
@@ -117,18 +123,17 @@ void private_record_free(void *record);
 /* Returns the record of `path` in a map by path, and adds it if necessary. */
 struct private_record *private_record_get(struct map *records,
                                           const char *path);
-/* Add a copy of `entry`. If there is one of that name, it only gets the ties
- * that it lacks. Returns the record's entry. */
+/* Add a copy of `entry` with its earlier ties. If there is one of that name, it
+ * only gets the ties that it lacks. Returns the record's entry. */
 struct private_entry *private_record_add(struct private_record *record,
                                          const struct private_entry *entry);
-/* The same for each value of a map. */
-void private_record_add_all(struct private_record *record,
-                            const struct map *entries);
-/* Copy the sample of the neighbours, with its times. */
-void private_record_copy_sample(struct private_record *to,
-                                const struct private_record *from);
-/* Sample the files in `dir`, where the old samples are out of date. Blocks. */
-void private_record_sample(struct private_record *record, int dir);
+void private_record_copy_samples(struct private_record *to,
+                                 const struct private_record *from);
+/* Take the missing samples from `dir`; with `renews`, also the outdated ones.
+ * Blocks. */
+void private_record_sample(struct private_record *record, int dir, bool renews);
+/* Whether `dir`, which may be -1, has any sampled content. Blocks. */
+bool private_record_is_in(const struct private_record *record, int dir);
 /* Write the record in place of `old`, which may be NULL. An empty one is
  * deleted. */
 void private_record_store(struct profiledb_batch *batch,
@@ -136,18 +141,18 @@ void private_record_store(struct profiledb_batch *batch,
                           const struct private_record *record,
                           const struct private_record *old);
 
-/* Returns the tie of `h` that has the owner and path of `like`, or NULL. */
-struct private_tie *private_entry_find_tie(const struct private_entry *h,
-                                           const struct private_tie *like);
-/* Add a copy of `tie` unless it has that one. Returns the entry's tie. */
+/* Add a copy of `tie` unless `h` has that one. Returns the entry's tie. */
 struct private_tie *private_entry_add_tie(struct private_entry *h,
                                           const struct private_tie *tie);
-/* Whether any of its patterns matched at another path. */
-bool private_entry_has_moved(const struct private_entry *h);
+/* Returns the first tie from `tie` on that was there before the walk and has
+ * not ended, or NULL. */
+struct private_tie *private_tie_find_earlier(struct private_tie *tie);
+/* Whether the walk has tied `h`, which may be NULL, to the lines of `tie`. */
+bool private_entry_has_lines(const struct private_entry *h,
+                             const struct private_tie *tie);
+/* Returns the entry's sample, or else that of the wildcards. */
+const struct buf *private_entry_sample(const struct private_entry *h);
 /* Whether `dir`, which may be -1, has the entry, or cannot be searched. */
 bool private_entry_exists(const struct private_entry *h, int dir);
-/* Returns false if `dir` lacks the entry. */
-bool private_entry_stamp(const struct private_entry *h, int dir,
-                         struct storage_stamp *out);
 
 #endif /* P2P_ENGINE_RULES_PRIVATE_RECORDS_H */

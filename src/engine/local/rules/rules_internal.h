@@ -110,7 +110,7 @@ struct rules {
     struct rules_rows old;             /* oldlines.c */
     struct private_records *records;   /* see moved_records() */
     struct map *other_owners;    /* directory outside the folder -> its rules */
-    struct map *published_roots; /* public_namesakes.c; built on demand */
+    struct map *published_roots; /* moved_evidence.c; built on demand */
     struct buf public_paths;     /* packed; those that no pattern holds back */
     struct map *new_owners;      /* moved_pattern.c; built on demand */
     struct profiledb_batch *batch; /* while rules_store_patterns() runs */

@@ -3,9 +3,11 @@
 
 #include "engine/local/rules/sample.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -14,12 +16,13 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/rules/plain.h"
 #include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/buf.h"
 #include "util/fd.h"
 #include "util/map.h"
-#include "util/text.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 enum {
@@ -36,7 +39,7 @@ struct sampler {
     struct treewalk walk;
     struct buf *packed;
     unsigned files, limit, directories;
-    const char *entry;         /* is sampled whatever its name is; or NULL */
+    const struct map *entries; /* the only ones to sample; or NULL */
     const struct map *skipped; /* or NULL */
     bool needs_content;
 };
@@ -71,7 +74,7 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     const struct sampler *s = arg;
 
-    if (text_equal(x->path, s->entry)) {
+    if (s->entries != NULL && map_get_text(s->entries, x->path) != NULL) {
         return LEFTOUT_NONE;
     }
     if (s->skipped != NULL && map_get_text(s->skipped, x->path) != NULL) {
@@ -110,15 +113,13 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
 }
 
-/* `paths` is as in struct treewalk. */
-static void take(struct sampler s, int dir, const char *path,
-                 const struct map *paths)
+static void take(struct sampler s, int dir, const char *path)
 {
     static const atomic_bool never;
     const int fd = openat(dir, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
     s.walk = (struct treewalk){.cancel = &never,
-                               .paths = paths,
+                               .paths = s.entries,
                                .judge = judge,
                                .on_file = on_file,
                                .on_directory = on_directory,
@@ -130,21 +131,27 @@ static void take(struct sampler s, int dir, const char *path,
 
 void sample_take(const char *top, struct buf *out)
 {
-    take((struct sampler){.packed = out, .limit = SAMPLE_FILES}, AT_FDCWD, top,
-         NULL);
+    take((struct sampler){.packed = out, .limit = SAMPLE_FILES}, AT_FDCWD, top);
+}
+
+void sample_take_entries(int dir, const struct map *names, struct buf *out)
+{
+    if (map_count(names) > 0) {
+        take((struct sampler){.packed = out,
+                              .limit = PART_FILES,
+                              .entries = names,
+                              .needs_content = true},
+             dir, ".");
+    }
 }
 
 void sample_take_entry(int dir, const char *name, struct buf *out)
 {
-    struct map *paths = map_new();
+    struct map *names = map_new();
 
-    (void)map_put_text(paths, name, paths);
-    take((struct sampler){.packed = out,
-                          .limit = PART_FILES,
-                          .entry = name,
-                          .needs_content = true},
-         dir, ".", paths);
-    map_free(paths, NULL);
+    (void)map_put_text(names, name, names);
+    sample_take_entries(dir, names, out);
+    map_free(names, NULL);
 }
 
 void sample_take_others(int dir, const struct map *skipped, struct buf *out)
@@ -153,7 +160,7 @@ void sample_take_others(int dir, const struct map *skipped, struct buf *out)
                           .limit = PART_FILES,
                           .skipped = skipped,
                           .needs_content = true},
-         dir, ".", NULL);
+         dir, ".");
 }
 
 /* Such a file has the inode 0, and its mtime in place of the ctime. */
@@ -177,12 +184,6 @@ static bool unpack_file(struct unpack *sample, struct sampled_file *f)
     f->ctime_ns = (int64_t)unpack_number(sample);
     f->sum = unpack_number(sample);
     return f->path != NULL;
-}
-
-void sample_copy(struct buf *to, const struct buf *from)
-{
-    buf_clear(to);
-    (void)buf_append(to, buf_head(from), buf_length(from));
 }
 
 struct unpack sample_unpack(const struct buf *sample)
@@ -239,9 +240,72 @@ static bool is_same_inode(int dir, const char *path, const struct stat *status,
     return birth_ns != 0 && birth_ns <= f->ctime_ns;
 }
 
+static void count_file(int dir, const struct stat *status,
+                       const struct sampled_file *f, struct sample_match *n)
+{
+    const bool is_same = is_same_inode(dir, f->path, status, f);
+    const bool is_as_sampled = is_untouched(status, f);
+    const bool is_unchanged =
+        is_as_sampled ||
+        (has_size(status, f) && checksum(dir, f->path) == f->sum);
+
+    n->present++;
+    n->equal += is_same || is_unchanged;
+    n->same_inode += is_same;
+    n->unchanged += is_unchanged;
+    n->renamed += status->st_ino == f->inode && is_unchanged && !is_as_sampled;
+}
+
+/* Add the entries of the directory that the first `length` bytes of `path`
+ * name, with their slash. The directory's own key shows that it is listed. */
+static void list_directory(int dir, const char *path, size_t length,
+                           struct map *listing)
+{
+    char *prefix = mem_strndup(path, length);
+    const int fd =
+        beneath_open(dir, length > 0 ? prefix : ".", O_RDONLY | O_DIRECTORY, 0);
+    DIR *list = fd >= 0 ? fdopendir(fd) : NULL;
+    const struct dirent *entry;
+
+    (void)map_put_text(listing, prefix, mem_calloc(1, sizeof(struct stat)));
+    while (list != NULL && (entry = readdir(list)) != NULL) {
+        char *inside = mem_printf("%s%s", prefix, entry->d_name);
+
+        free(map_put_text(listing, inside, mem_calloc(1, sizeof(struct stat))));
+        free(inside);
+    }
+    if (list != NULL) {
+        closedir(list);
+    } else {
+        fd_close(fd);
+    }
+    free(prefix);
+}
+
+static bool look_up(int dir, const char *path, struct map *listing,
+                    struct stat *status)
+{
+    const size_t length = (size_t)(plain_last_name(path) - path);
+    struct stat *known;
+
+    if (listing == NULL) {
+        return beneath_stat(dir, path, status) == 0;
+    }
+    if (map_get(listing, path, length) == NULL) {
+        list_directory(dir, path, length, listing);
+    }
+    known = map_get_text(listing, path);
+    if (known == NULL ||
+        (known->st_mode == 0 && beneath_stat(dir, path, known) < 0)) {
+        return false;
+    }
+    *status = *known;
+    return true;
+}
+
 /* Stops once `enough` files are equal. */
 static struct sample_match compare(int dir, struct unpack sample,
-                                   unsigned enough)
+                                   struct map *listing, unsigned enough)
 {
     struct sample_match n = {0};
     struct sampled_file f;
@@ -253,12 +317,9 @@ static struct sample_match compare(int dir, struct unpack sample,
         n.all++;
         n.top_all += is_at_top;
         n.newest_ns = f.ctime_ns > n.newest_ns ? f.ctime_ns : n.newest_ns;
-        if (beneath_stat(dir, f.path, &status) == 0) {
-            n.present++;
+        if (look_up(dir, f.path, listing, &status)) {
             n.top_present += is_at_top;
-            n.equal +=
-                is_same_inode(dir, f.path, &status, &f) ||
-                (has_size(&status, &f) && checksum(dir, f.path) == f.sum);
+            count_file(dir, &status, &f, &n);
         }
     }
     return n;
@@ -272,7 +333,7 @@ bool sample_lacks_top_files(const struct sample_match *n)
 struct sample_match sample_compare(const char *top, struct unpack sample)
 {
     const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    const struct sample_match n = compare(dir, sample, UINT_MAX);
+    const struct sample_match n = compare(dir, sample, NULL, UINT_MAX);
 
     fd_close(dir);
     return n;
@@ -280,29 +341,18 @@ struct sample_match sample_compare(const char *top, struct unpack sample)
 
 struct sample_match sample_compare_at(int dir, const struct buf *sample)
 {
-    return compare(dir, sample_unpack(sample), UINT_MAX);
+    return compare(dir, sample_unpack(sample), NULL, UINT_MAX);
 }
 
-unsigned sample_count_excused(int copy, int original, int64_t copied_ns,
-                              const struct buf *sample)
+struct sample_match sample_compare_listed(int dir, const struct buf *sample,
+                                          struct map *listing)
 {
-    struct unpack u = sample_unpack(sample);
-    unsigned excused = 0;
-    struct sampled_file f;
-    struct stat status;
-
-    while (unpack_file(&u, &f)) {
-        if (beneath_stat(copy, f.path, &status) < 0) {
-            excused += f.ctime_ns >= copied_ns ||
-                       beneath_stat(original, f.path, &status) < 0;
-        }
-    }
-    return excused;
+    return compare(dir, sample_unpack(sample), listing, UINT_MAX);
 }
 
 bool sample_has_any(int dir, const struct buf *sample)
 {
-    return compare(dir, sample_unpack(sample), 1).equal > 0;
+    return compare(dir, sample_unpack(sample), NULL, 1).equal > 0;
 }
 
 bool sample_has_file(int dir, const char *name, const struct buf *sample)

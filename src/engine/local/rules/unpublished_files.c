@@ -51,12 +51,10 @@ static void take_first_sample(const struct rules *r,
     struct private_record *record = h->record;
     const int dir = directories_open_at(r, record->path);
 
-    sample_add_stamp(h->name, f->size, f->mtime_ns, &h->sample);
-    if (sample_has_any(dir, &h->sample)) {
-        sample_take_entry(dir, h->name, &h->sample);
-        if (buf_length(&record->neighbours) == 0) {
-            sample_take_others(dir, record->entries, &record->neighbours);
-        }
+    sample_add_stamp(h->name, f->size, f->mtime_ns, &h->sample.files);
+    if (sample_has_any(dir, &h->sample.files)) {
+        sample_take_entry(dir, h->name, &h->sample.files);
+        private_record_sample(record, dir, false);
     }
     fd_close(dir);
 }
@@ -75,7 +73,7 @@ static void add_listed(const struct rules *r, struct unpublished_file *f)
         struct private_entry *added =
             private_records_add(r->unpublished->records, directory, &h);
 
-        if (buf_length(&added->sample) == 0) {
+        if (buf_length(&added->sample.files) == 0) {
             take_first_sample(r, f, added);
         }
     }
@@ -94,8 +92,10 @@ static void end_unlisted(const struct unpublished *list,
     while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
         char *path = mem_join(record->path, h->name);
 
-        h->has_ended = !private_entry_has_moved(h) &&
-                       map_get_text(list->files, path) == NULL;
+        for (struct private_tie *t = h->ties; t != NULL; t = t->next) {
+            t->has_ended =
+                t->origin == NULL && map_get_text(list->files, path) == NULL;
+        }
         free(path);
     }
 }
@@ -141,13 +141,25 @@ static bool is_unchanged_form(const struct unpublished_files *u,
                               const struct treewalk_entry *x)
 {
     char *directory = directory_of(f);
-    const struct private_entry *h = private_records_find(
-        u->records->present, directory, plain_last_name(f->path));
+    const struct private_entry *h =
+        private_records_find(u->records, directory, plain_last_name(f->path));
     struct stat status;
 
     free(directory);
     return h != NULL && !may_exist(f->path, &status) &&
-           sample_has_file(x->parent->fd, x->name, &h->sample);
+           sample_has_file(x->parent->fd, x->name, &h->sample.files);
+}
+
+/* A file that left before its neighbours were sampled counts as gone with its
+ * directory, but that directory is still published. */
+static bool has_returned_alone(struct rules *r, const struct private_entry *h,
+                               const char *path)
+{
+    const struct rules_directory *d = directories_parent(r, path);
+
+    return h->next_match == NULL && !directories_is_new(r, d) &&
+           buf_length(&h->record->neighbours.files) == 0 &&
+           strcmp(d->absolute, h->record->path) == 0;
 }
 
 static bool has_evidence(struct rules *r, const struct treewalk_entry *x,
@@ -156,9 +168,11 @@ static bool has_evidence(struct rules *r, const struct treewalk_entry *x,
     const struct unpublished_files *u = r->unpublished;
     const int64_t key[] = {(int64_t)stamp->size, stamp->mtime_ns};
     const struct unpublished_file *f = map_get(u->stamps, key, sizeof key);
-    struct private_entry *h = moved_evidence_list(r, u->records, x->path);
+    const struct private_entry *own = private_records_find(
+        u->records, directories_parent(r, x->path)->absolute, x->name);
+    const struct private_entry *h;
 
-    r->needs_previous |= f != NULL || h != NULL;
+    r->needs_previous |= f != NULL;
     /* Only a shared folder can hold back the changes of a published path. */
     if (is_served(r) && state_is_published(r, x->path)) {
         return false;
@@ -166,11 +180,12 @@ static bool has_evidence(struct rules *r, const struct treewalk_entry *x,
     while (f != NULL && !is_unchanged_form(u, f, x)) {
         f = f->next_of_stamp;
     }
-    while (h != NULL &&
-           moved_evidence_find(r, u->records, h, x->path) == EVIDENCE_NONE) {
-        h = h->next_namesake;
+    if (f != NULL ||
+        (own != NULL && private_tie_find_earlier(own->ties) != NULL)) {
+        return true;
     }
-    return f != NULL || h != NULL;
+    h = moved_evidence_find(r, u->records, x->path, false, &(bool){false});
+    return h != NULL && !has_returned_alone(r, h, x->path);
 }
 
 enum unpublished_match unpublished_files_match(struct rules *r,
