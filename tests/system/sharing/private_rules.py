@@ -429,7 +429,8 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
-                    backups_and_journals, published_bin, not_utf8, home, linked_save, remote_save, moved_secrets)},
+                    backups_and_journals, published_bin, not_utf8, home, linked_save, remote_save,
+                    moved_secrets)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
