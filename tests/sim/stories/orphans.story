@@ -149,3 +149,64 @@ carl leaves
 publish add b
 $ ls family
 $ look family carl/album a
+
+# A stored download takes the path of an earlier one, where a copy now lies.
+story merged-download-spares-the-row-of-a-copy
+setup survivor no-ending schedule=1501952
+publish add small b, add small a, copy b d/x, add similar large e/f, copy b a/k, delete e/f, add small c
+kill within 800 steps
+$ share other/album &
+run up to 12 steps
+$ clear &
+run up to 12 steps
+ask status
+run up to 30 steps within 30s
+run up to 12 steps
+get marked album
+run up to 12 steps
+ask status
+run up to 4 steps within 30s
+$ get album &
+ask status
+run up to 30 steps within 30s
+ask status
+run up to 300 steps within 30s
+carl leaves
+publish add similar medium e/f, copy c e/f, add similar medium b
+kill within 800 steps
+ask status
+run up to 30 steps within 30s
+$ get bob/album other/ &
+ask status
+run up to 4 steps within 30s
+publish add similar large d/x, add similar medium a/k
+ask status
+run up to 4 steps within 30s
+$ get bob/album stick/ &
+ask status
+run up to 300 steps within 30s
+$ follows &
+run up to 12 steps
+$ get bob/album home/ --only d &
+run up to 12 steps
+ask status
+run up to 30 steps within 30s
+publish add similar large e/f/z, copy c c, add similar large d, add small a/k
+ask status
+run up to 30 steps within 30s
+$ share home/album &
+run up to 12 steps
+$ remove --delete bob/album &
+run up to 60 steps
+$ undo &
+run up to 12 steps
+get marked bob/album
+run up to 12 steps
+ask status
+run up to 30 steps within 30s
+run up to 4 steps within 30s
+ask status
+run up to 300 steps within 30s
+run up to 30 steps within 30s
+check silent tracker refreshing
+run up to 300 steps within 30s

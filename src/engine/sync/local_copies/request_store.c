@@ -240,8 +240,10 @@ bool request_store_keep(struct open_request *o, struct err *e)
     struct index *x = o->all->core->index;
     const struct index_row *there =
         o->target == TARGET_EXACT_SECONDARY ? NULL : index_wanted(x, o->hash);
-    struct index_row row = row_of(o);
+    struct index_row row;
 
+    request_store_inherit_place(o); /* a copy may lie at that path */
+    row = row_of(o);
     if (index_find(x, &row.key) != NULL ||
         (there != NULL ? there->pending == NULL
                        : index_check_room(x, 1, e) < 0)) {
