@@ -299,6 +299,9 @@ static void take_step(struct model *m, struct model_request *r)
     taken[step.kind]++;
     r->progress.claim = step.claim;
     r->has_ended = step.kind >= STEP_JOIN;
+    if (step.kind >= STEP_DEMOTE && step.kind <= STEP_JOIN && !c->is_original) {
+        REQUIRE(c->activity != LOCKED);
+    }
     if (step.kind == STEP_WAIT) {
         wake(c, step.obstacle);
         r->looked = step.voids_verdict ? -1 : r->looked;

@@ -62,15 +62,21 @@ static bool awaits_writers(struct planning *p, const struct copy_facts *copy)
  * it is a rule's new attempt, which may be refused. */
 static void forget(struct planning *p, const struct copy_facts *copy)
 {
-    if (copy->is_going) {
-        await(p, OBSTACLE_CLOSING, copy);
-    } else if (!copy->was_forgotten) {
+    if (awaits_writers(p, copy)) {
+        return;
+    }
+    if (!copy->was_forgotten) {
         take(p, STEP_FORGET, copy);
     } else if (copy->is_being_created) {
         await(p, OBSTACLE_OPENING, copy);
     } else {
         refuse(p, REFUSAL_NOT_FORGOTTEN, copy);
     }
+}
+
+static bool demote(struct planning *p, const struct copy_facts *copy)
+{
+    return awaits_writers(p, copy) || take(p, STEP_DEMOTE, copy);
 }
 
 /* ---- What a download needs ---------------------------------------------- */
@@ -246,7 +252,7 @@ static void update(struct planning *p, const struct copy_facts *base)
     } else if (elsewhere->is_original && base->is_original) {
         refuse(p, REFUSAL_ORIGINAL, base);
     } else if (!needs_manifest(p, base)) {
-        take(p, STEP_DEMOTE, elsewhere->is_original ? base : elsewhere);
+        demote(p, elsewhere->is_original ? base : elsewhere);
     }
 }
 
@@ -324,7 +330,7 @@ static bool demotes_older_download(struct planning *p,
         !plan_target_is_at_destination(older)) {
         return false;
     }
-    return awaits_writers(p, older) || take(p, STEP_DEMOTE, older);
+    return demote(p, older);
 }
 
 /* Makes a second copy of the version that `copy` has. With ITEM_CLAIM_ALWAYS it
