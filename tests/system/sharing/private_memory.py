@@ -170,6 +170,18 @@ def mistaken_heir(lab: Lab, anna: Client, bob: Client) -> None:
     check(share(anna, top) == public | {'copy/trip/tax', 'new/trip/tax'}, 'only its owner does')
 
 
+def lost_in_subfolder(lab: Lab, anna: Client, bob: Client) -> None:
+    """The subfolder was last shared by itself before it got its second pattern."""
+    top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
+    share(anna, top / 'album')
+    (top / 'album/.p2pignore').write_text('*.raw\n*.xmp\n')
+    (top / 'album/d.xmp').write_text('private')
+    share(anna, top)
+    (top / 'album/.p2pignore').unlink()
+    check(share(anna, top / 'album') == {'b'} and share(anna, top) == {'a', 'album/b'},
+          "a subfolder's older patterns do not replace the last ones")
+
+
 def moved_folder(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'trip/a trip/x', {'': 'x'})
     check(share(anna, top / 'trip') == {'a'}, 'an enclosing pattern')
@@ -266,4 +278,4 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
 run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_held,
                       damaged_source, damaged_and_gone, lost_nested, damaged_link,
                       damaged_enclosing, damaged_enclosing_update, lost_advice, replaced,
-                      mistaken_heir, moved_folder, unplugged_original))
+                      mistaken_heir, lost_in_subfolder, moved_folder, unplugged_original))

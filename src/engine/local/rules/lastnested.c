@@ -395,10 +395,23 @@ static void store_departed(const struct rules *r,
                 NULL);
 }
 
+/* The lost patterns of a top come from its own last share, or from a folder
+ * that it resembles. A scan of an enclosing folder may have read newer ones. */
+static const char *choose_text(struct rules *r, const struct rules_directory *d)
+{
+    const char *last = lastnested_text_at(r, d->absolute);
+
+    if (d == r->root && d->is_remembered && last != NULL &&
+        lastnested_is_in_place(r, d->absolute)) {
+        return last;
+    }
+    return d->text != NULL ? d->text : "";
+}
+
 void lastnested_store_directory(struct rules *r,
                                 const struct rules_directory *d, bool is_search)
 {
-    const char *text = d->text != NULL ? d->text : "";
+    const char *text = choose_text(r, d);
     const struct last_patterns *old = map_get_text(load_rows(r), d->absolute);
     const int dir = directories_open_at(r, d->absolute);
     const bool is_sampled = old != NULL && buf_length(&old->sample) > 0;
