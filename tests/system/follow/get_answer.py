@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The answer of `get` describes the copy that it made, under a plain path."""
+"""The answer of `get` and `follow --once` describes the copy that it made, under a plain path."""
+import glob
+import os
+
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, make_file, run, wait_for
 from keeplib import Album
 from placelib import fill, listed
 
@@ -26,4 +29,18 @@ def selected_size(lab: Lab, anna: Client, bob: Client) -> None:
     check((row['size'], row['have']) == (2, 2), 'the size of the selection: %r' % row)
 
 
-run(lambda: run_parts(dots, selected_size))
+def replaced_midway(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('tables'), {'small': 2, 'large': 3000000})
+    anna.do('upload_file %s club' % top)
+    wait_for(lambda: 'tables' in listed(bob), 'the item')
+    anna.do('limit up 20k')
+    bob.send('follow club --once --into ' + lab.path('job'))
+    wait_for(lambda: glob.glob(lab.path('job/tables*.part')), 'the download to begin')
+    make_file(top + '/new', 10)
+    anna.do('upload_file %s club' % top)
+    anna.do('limit up off')
+    check(bob.answer()['ok'] and os.path.exists(lab.path('job/tables/new')),
+          '--once goes on with a version that is published meanwhile')
+
+
+run(lambda: run_parts(dots, selected_size, replaced_midway))

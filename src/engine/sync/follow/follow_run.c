@@ -145,11 +145,12 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
     i->wait->absence = i->request.absence;
 }
 
+/* A command waits for every item, since its success means that all are there.
+ */
 static bool is_awaited(const struct follow_item *i)
 {
-    return follow_clock_has_begun(&i->wait->clock) ||
-           (i->rule->terms.subtree != NULL &&
-            i->request.obstacle != OBSTACLE_NONE);
+    return follow_rule_is_once(i->rule) ||
+           follow_clock_has_begun(&i->wait->clock);
 }
 
 /* Whether the list may yet get the item that it lacks. A new version may await
