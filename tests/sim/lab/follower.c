@@ -40,12 +40,18 @@ static bool is_lacked_in(const struct lag *lag, int content)
     return false;
 }
 
+/* A new file may have the content of one that is no longer selected. That is no
+ * progress of the backlog. */
 void follower_note_piece(int content)
 {
+    const path_set wanted = destinations_lacked(LAB_ARCHIVE);
     unsigned kept = 0;
 
     for (unsigned n = 0; n < lab->lag_count; n++) {
-        if (!is_lacked_in(&lab->lags[n], content)) {
+        struct lag backlog = lab->lags[n];
+
+        backlog.lacked &= backlog.missing | wanted;
+        if (!is_lacked_in(&backlog, content)) {
             lab->lags[kept++] = lab->lags[n];
         }
     }
