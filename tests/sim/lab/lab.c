@@ -11,6 +11,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "engine/core/state/core.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "sim/story/play.h"
 
 enum { COMMAND_MS = 120000 }; /* until the user interrupts it */
@@ -77,6 +80,8 @@ void lab_check(void)
 void lab_pass_slice(void)
 {
     sim_trace("a slice passes");
+    /* The profile's timer would commit within seconds. */
+    (void)profiledb_flush(profile_db(sim_core()->profile), NULL);
     world->now_ms += LAB_SLICE_MS;
     troubles_pass_slice();
     lab_check();
