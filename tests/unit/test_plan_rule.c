@@ -288,6 +288,11 @@ static void plan_result_table(void **state)
          RESULT_AWAIT_SUCCESSOR},
         {{OUTCOME_REPLACED, .has_command = true}, RESULT_ANSWER},
         {{OUTCOME_FAILED, .has_command = true}, RESULT_ANSWER},
+        {{OUTCOME_FAILED, .has_command = true, .was_obstructed = true},
+         RESULT_ANSWER},
+        {{OUTCOME_FAILED, .has_command = true, .was_obstructed = true,
+          .is_being_created = true},
+         RESULT_PLAN_AGAIN},
         {{OUTCOME_FAILED, .has_command = false}, RESULT_FAIL},
         {{OUTCOME_NO_ROOM, .has_command = true}, RESULT_FAIL},
     };

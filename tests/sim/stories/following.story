@@ -256,3 +256,21 @@ rest
 seeder on
 await get
 expect home/album has only a b
+
+# The rule cannot update a folder that is gone, but `get` restores it.
+story get-outlives-the-failed-update-of-a-rule
+setup no-ending schedules=24
+publish add a b
+$ follow family album --into home
+rest
+seeder off
+publish add c
+rest
+delete home/album
+publish add d
+run up to 30 steps within 3s
+$ get album &get
+run up to 60 steps within 3s
+seeder on
+await get
+expect home/album is v2

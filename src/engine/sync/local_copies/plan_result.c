@@ -14,6 +14,16 @@ static enum result_step judge_success(const struct result_facts *f)
     return f->was_obstructed ? RESULT_PLAN_AGAIN : RESULT_ANSWER;
 }
 
+/* A rule's update fails where `get` need not, as in a folder that was deleted.
+ */
+static enum result_step judge_failure(const struct result_facts *f)
+{
+    if (f->was_obstructed && f->is_being_created && f->has_command) {
+        return RESULT_PLAN_AGAIN;
+    }
+    return f->has_command ? RESULT_ANSWER : RESULT_FAIL;
+}
+
 enum result_step plan_result(const struct result_facts *f)
 {
     switch (f->outcome) {
@@ -24,7 +34,7 @@ enum result_step plan_result(const struct result_facts *f)
     case OUTCOME_CANCELED:
         return RESULT_ANSWER;
     case OUTCOME_FAILED:
-        return f->has_command ? RESULT_ANSWER : RESULT_FAIL;
+        return judge_failure(f);
     case OUTCOME_NO_ROOM:
         break;
     }

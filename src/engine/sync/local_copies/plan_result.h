@@ -23,6 +23,7 @@ struct result_facts {
     bool may_repeat_only; /* its --only would select them again */
     /* It only waited for the copy's download, which is not its own. */
     bool was_obstructed;
+    bool is_being_created; /* that download, so a failure removes it */
 };
 
 enum result_step {

@@ -186,6 +186,7 @@ static bool take_step(struct open_request *o, const struct index_row *row,
         .takes_next_version = request_attempt_takes_next(o),
         .lacks_asked_files = dropped != NULL,
         .may_repeat_only = dropped != NULL && may_repeat_only(o, row),
+        .is_being_created = transfer_is_being_created(row->transfer),
         .was_obstructed = o->attempt->entry.obstacle != OBSTACLE_NONE});
     bool takes_command = true;
 
