@@ -176,7 +176,7 @@ publish add raw/1.csv results/1.csv
 $ follow family album --once --into other/job1/ --only raw
 publish delete raw/1.csv
 check
-$ follow family album --once --into other/job1/ --only raw
+$ follow family album --once --into other/job1/ --only raw => fails
 expect not exists other/job1/album/raw/1.csv
 $ get album other/job1/
 expect other/job1/album is v1
@@ -190,7 +190,7 @@ check
 trouble vanished
 delete other/archive
 check
-$ follow family --once --into other/archive/ --only trip
+$ follow family --once --into other/archive/ --only trip => fails
 remedy
 expect other/archive/album is v0
 
@@ -201,7 +201,7 @@ publish add raw/a.jpg trip/a.jpg
 $ follow family album --once --into other/job1/ --only raw --exclude '*.csv'
 publish delete raw/a.jpg, add raw/1.csv
 check
-$ follow family album --once --into other/job1/ --only raw --exclude '*.csv'
+$ follow family album --once --into other/job1/ --only raw --exclude '*.csv' => fails
 expect not exists other/job1/album/raw/a.jpg
 $ follow family album --once --into other/job1/ --only trip
 expect other/job1/album has only trip/a.jpg

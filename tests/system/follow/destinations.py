@@ -59,7 +59,8 @@ def emptied_job(lab: Lab, anna: Client, bob: Client) -> None:
     os.remove(source + '/set/a.csv')
     publish(lab, anna, bob, {'d.csv': 13})
     for job in current, outdated:
-        check(not once(bob, job, '--only a.csv'), 'the job has no file left')
+        bob.refused('follow club --once --only a.csv --into ' + job, 'not_found')
+        check(not tree(job), 'the job has no file left')
     bob.do('download_file club set %s/' % current)
     check(tree(current) == tree(source), 'get fills the empty copy')
     publish(lab, anna, bob, {'e.csv': 14})

@@ -70,11 +70,26 @@ def get_words(lab: Lab, anna: Client, bob: Client) -> None:
         check(not warnings(bob, 'get club album quiet/ ' + words), words + ' needs no warning')
 
 
+def once_without_match(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(anna, bob, Path(lab.path('album')), {'1.jpg': 1, '2.jpg': 2})
+    anna.do('upload_file %s club' % make_file(lab.path('one.txt'), 1))
+    wait_for(lambda: 'one.txt' in listed(bob), 'the file')
+    job = 'follow club --once --into %s/job --only ' % bob.home
+    bob.refused(job + "'*.csv'", 'not_found')
+    bob.do(job + "'*.jpg' --only '*.txt' --only '*.csv'")
+    bob.refused(job + "'*.csv'", 'not_found')
+    Path(bob.home, 'job/one.txt').unlink()
+    Path(bob.home, 'job/album/1.jpg').unlink()
+    for processed in 'one.txt', '1.jpg':
+        check(bob.ask(job + processed)['ok'], 'the processed %s counts as a match' % processed)
+
+
 def follow_words(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, bob, Path(lab.path('album')), CAMERA)
     publish(anna, bob, Path(lab.path('Videos')), {'1.mov': 1})
     reply = bob.ask("follow club album --once --only '/*.cr3' --only b.dng --into " + bob.home)
-    check(reply['ok'] and set(reply['warnings']) == {'nothing_selected', 'near_match'}, '--once')
+    check(not reply['ok'] and set(reply['warnings']) == {'nothing_selected', 'near_match'},
+          '--once fails without a match')
     check(not warnings(bob, "follow club --once --into all --exclude '*.mov' --exclude '*.CR3'"),
           'a word needs to match in only one item')
     check("'*.mkv'" in warnings(bob, "follow club --once --into all --exclude '*.mkv'"),
@@ -242,7 +257,9 @@ def once_widens(lab: Lab, anna: Client, bob: Client) -> None:
     for line, count in ('downloads', 1), ('remove club album', 0):
         bob.do(line)
         restart(bob)
-        bob.do('follow club --once --only none --exclude misc --exclude 2024 --into none')
+        bob.refused('follow club --once --only none --exclude misc --exclude 2024 --into none',
+                    'not_found')
+        bob.do('downloads')  # its last command gives the exit status
         bob.stop()
         with closing(sqlite3.connect(next(Path(bob.state).rglob('profile.db')))) as db:
             keys = [key for key, in db.execute('SELECT key FROM follows')]
@@ -252,7 +269,7 @@ def once_widens(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
-         hidden_rename, stalled_get, pending_refill, once_widens,
+         hidden_rename, stalled_get, pending_refill, once_widens, once_without_match,
          narrowed('get club album %s --only 2024', '--exclude 2024'),
          narrowed('get club album %s', '--only misc'),
          narrowed('follow club album --once --into %s', '--only misc'))

@@ -71,8 +71,9 @@ struct follow_rule {
      * item must be checked. */
     bool has_dropped;
     bool has_lost_item; /* its one item was withdrawn before it arrived */
-    bool has_finished;  /* an item has been dropped as up to date */
-    bool is_listed;     /* the tracker has sent the file list */
+    /* An item with selected files has been dropped as up to date. */
+    bool has_finished_match;
+    bool is_listed; /* the tracker has sent the file list */
     /* Whether an item waits for its time, and whether the counts of copies have
      * just been refreshed. A volunteer downloads only on fresh counts. */
     bool has_wanted, is_fresh;

@@ -104,7 +104,7 @@ static void finish(struct follow_item *i)
     if (!follow_rule_is_once(i->rule)) {
         follow_waits_end(&i->rule->all->waits, i->wait);
     }
-    i->rule->has_finished = true;
+    i->rule->has_finished_match |= !i->request.lacks_match;
     if (i->rule->wanted != NULL) {
         follow_rule_drop_wanted(i->rule, i->request.by, i->name);
     }

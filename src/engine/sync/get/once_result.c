@@ -146,36 +146,44 @@ static void fail_as_behind(struct follow_rule *r, uint32_t count)
     free(reason);
 }
 
-static bool skips_all(const struct follow_rule *r)
+/* Files that the user has processed count as matches, since their items are not
+ * skipped. */
+static bool has_match(const struct follow_rule *r)
 {
     const struct follow_item *i;
     size_t cursor = 0;
 
     while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         if (!i->request.is_skipped) {
-            return false;
+            return true;
         }
     }
-    return !r->has_finished;
+    return r->has_finished_match;
 }
 
-/* The error for a `get` of a served directory whose --only has selected no
- * file, or else NULL; free(). */
+/* The error if --only has selected no file of any item, or else NULL; free().
+ */
 static char *describe_empty_selection(const struct follow_rule *r)
 {
-    char *directory, *word, *text;
+    const struct rule_terms *terms = &r->terms;
+    char *name, *pattern, *text;
 
-    if (r->terms.subtree == NULL || r->terms.typed_only == NULL ||
-        !skips_all(r)) {
+    if (terms->typed_only == NULL || has_match(r)) {
         return NULL;
     }
-    directory = served_subtree_name(r->terms.subtree);
-    word = mem_strndup(r->terms.typed_only, strcspn(r->terms.typed_only, "\n"));
-    text = mem_printf(_("%s has no file that matches '%s'; "
-                        "'contents' shows what is in it"),
-                      directory, word);
-    free(word);
-    free(directory);
+    name = terms->subtree != NULL ? served_subtree_name(terms->subtree)
+                                  : mem_strdup(terms->name);
+    pattern = mem_strndup(terms->typed_only, strcspn(terms->typed_only, "\n"));
+    if (name != NULL) {
+        text = mem_printf(_("%s has no file that matches '%s'; "
+                            "'contents' shows what is in it"),
+                          name, pattern);
+    } else {
+        text = mem_printf(_("no item of %s has a file that matches '%s'"),
+                          terms->group, pattern);
+    }
+    free(pattern);
+    free(name);
     return text;
 }
 

@@ -12,6 +12,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_rule.h"
 #include "engine/sync/local_copies/request_goal.h"
@@ -221,13 +222,15 @@ static void inspect(const struct rule_pass *pass, struct rule_facts *f)
 
 /* No manifest is read for a single file that is already here, so --only and
  * --exclude are checked against its name. */
-static void check_single_file(const struct rule_request *q, char *name)
+static void check_single_file(struct rule_request *q, char *name)
 {
     struct manifest_file file = {.path = name, .true_path = name};
     const struct manifest m = {
         .true_name = name, .files = &file, .file_count = 1};
 
     word_check_add_item(q->terms->check, &m);
+    q->lacks_match = !rule_target_may_be_served(name) &&
+                     selection_is_void(q->terms->words, &m);
 }
 
 /* For a copy of the newest version. */
@@ -245,8 +248,10 @@ static void describe_selection(struct rule_pass *pass, struct rule_facts *f)
         q->needs_selection = false;
     } else if (f->traits->widens_selection && copy->is_open && is_settled &&
                !copy->is_away) {
-        word_check_add_item(q->terms->check,
-                            transfer_manifest(pass->copy->transfer));
+        const struct manifest *m = transfer_manifest(pass->copy->transfer);
+
+        word_check_add_item(q->terms->check, m);
+        q->lacks_match = selection_is_void(q->terms->words, m);
         f->selection = rule_selection_compare(q, pass->copy);
     }
 }

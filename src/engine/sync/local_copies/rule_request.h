@@ -69,6 +69,8 @@ struct rule_request {
     int64_t since_ms; /* when its download became wanted */
     bool is_dirty;
     bool awaits_turn; /* it is due only on fresh counts of copies */
+    bool lacks_match; /* it has a copy, but a command selects none of its files
+                       */
     bool is_skipped;  /* the selection excludes this whole version */
 
     /* The rule sets these, and they are cleared once they have had effect. */

@@ -31,13 +31,12 @@
 #include "wire/manifest.h"
 
 /* Shortening can remove every separator from a served file's name. */
-static bool may_be_served(const struct index_row *row)
+bool rule_target_may_be_served(const char *name)
 {
-    const bool may_be_shortened = strchr(row->name, '~') != NULL &&
-                                  strlen(row->name) > TEXT_COMPONENT_MAX / 2;
+    const bool may_be_shortened =
+        strchr(name, '~') != NULL && strlen(name) > TEXT_COMPONENT_MAX / 2;
 
-    return !row->is_directory &&
-           (may_be_shortened || strstr(row->name, NAME_FOLD_SEPARATOR) != NULL);
+    return may_be_shortened || strstr(name, NAME_FOLD_SEPARATOR) != NULL;
 }
 
 /* A copy that the user has saved under another name is not the rule's. */
@@ -98,7 +97,7 @@ bool rule_target_is_in_directory(const struct rule_terms *terms,
         is = false;
     } else if (row->pending != NULL || *rest == '\0') {
         is = true;
-    } else if (may_be_served(row)) {
+    } else if (!row->is_directory && rule_target_may_be_served(row->name)) {
         is = is_in_tree(terms, row, rest + (*rest == '/'));
     } else {
         is = is_at_top(terms, row);
