@@ -113,53 +113,80 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
 }
 
-static void take(struct sampler s, int dir, const char *path)
+static void take(struct sampler *s, int dir, const char *path)
 {
     static const atomic_bool never;
     const int fd = openat(dir, path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    s.walk = (struct treewalk){.cancel = &never,
-                               .paths = s.entries,
-                               .judge = judge,
-                               .on_file = on_file,
-                               .on_directory = on_directory,
-                               .arg = &s};
+    s->walk = (struct treewalk){.cancel = &never,
+                                .paths = s->entries,
+                                .judge = judge,
+                                .on_file = on_file,
+                                .on_directory = on_directory,
+                                .arg = s};
     if (fd >= 0) {
-        (void)treewalk_run(&s.walk, fd);
+        (void)treewalk_run(&s->walk, fd);
     }
 }
 
 void sample_take(const char *top, struct buf *out)
 {
-    take((struct sampler){.packed = out, .limit = SAMPLE_FILES}, AT_FDCWD, top);
+    take(&(struct sampler){.packed = out, .limit = SAMPLE_FILES}, AT_FDCWD,
+         top);
 }
 
-void sample_take_entries(int dir, const struct map *names, struct buf *out)
-{
-    if (map_count(names) > 0) {
-        take((struct sampler){.packed = out,
-                              .limit = PART_FILES,
-                              .entries = names,
-                              .needs_content = true},
-             dir, ".");
-    }
-}
-
-void sample_take_entry(int dir, const char *name, struct buf *out)
+static void take_entry(struct sampler *s, int dir, const char *name)
 {
     struct map *names = map_new();
 
     (void)map_put_text(names, name, names);
-    sample_take_entries(dir, names, out);
+    s->entries = names;
+    take(s, dir, ".");
     map_free(names, NULL);
+}
+
+static int compare_names(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+/* In the order of the names, since that of a map differs from run to run. */
+void sample_take_entries(int dir, const struct map *names, struct buf *out)
+{
+    struct sampler s = {
+        .packed = out, .limit = PART_FILES, .needs_content = true};
+    char **sorted = mem_calloc(map_count(names) + 1, sizeof *sorted);
+    size_t cursor = 0, count = 0, size;
+    const void *name;
+
+    while (map_next(names, &cursor, &name, &size) != NULL) {
+        sorted[count++] = mem_strndup(name, size);
+    }
+    qsort(sorted, count, sizeof *sorted, compare_names);
+    for (size_t i = 0; i < count; i++) {
+        if (s.files < s.limit && s.directories < SAMPLE_DIRECTORIES) {
+            take_entry(&s, dir, sorted[i]);
+            s.directories -= s.directories > 0; /* each walk counts `dir` */
+        }
+        free(sorted[i]);
+    }
+    free(sorted);
+}
+
+void sample_take_entry(int dir, const char *name, struct buf *out)
+{
+    take_entry(&(struct sampler){.packed = out,
+                                 .limit = PART_FILES,
+                                 .needs_content = true},
+               dir, name);
 }
 
 void sample_take_others(int dir, const struct map *skipped, struct buf *out)
 {
-    take((struct sampler){.packed = out,
-                          .limit = PART_FILES,
-                          .skipped = skipped,
-                          .needs_content = true},
+    take(&(struct sampler){.packed = out,
+                           .limit = PART_FILES,
+                           .skipped = skipped,
+                           .needs_content = true},
          dir, ".");
 }
 
