@@ -34,12 +34,12 @@ replay() {
 }
 
 replay 1 31
+trace other --story "$story" seed-31 1000
+! cmp -s "$work/seed" "$work/other" || fail "another schedule changes nothing"
 replay --all 1 23
 replay --keep 1 31
 replay --months --all 1 5
 replay --lab 1 31
-trace other --story "$story" seed-31 1000
-! cmp -s "$work/seed" "$work/other" || fail "another schedule changes nothing"
 
 # refused MESSAGE LINE...: the lines follow the first two of a story.
 refused() {
