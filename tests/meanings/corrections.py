@@ -12,6 +12,8 @@ CORRECTIONS: list[Correction] = []
 # Changes in which no random script differs, so they excuse nothing.
 # A phrase of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'serve postpones copied and moved files': 'system/sharing/serve_unpublished.py',
+    'follow --once fails with not_found': 'system/follow/selection_words.py',
     'count file data after compression': 'system/peers/compressed_blocks.py',
     'The first start converts the profile': 'system/compat/newer_format.py',
     'with an unknown key in its settings': 'system/tracker/tracker_signup.py',
