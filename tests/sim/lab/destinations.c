@@ -348,6 +348,11 @@ static bool may_once_fail(const struct destination *d, struct typed_words typed)
            (words_select(typed) & study_paths() & ~selection_of(d)) != 0;
 }
 
+static bool selects_nothing(struct typed_words typed)
+{
+    return typed.only != 0 && (words_select(typed) & study_paths()) == 0;
+}
+
 static void check_answer(unsigned destination, int code, path_set expected)
 {
     const struct destination *d = &lab->destinations[destination];
@@ -390,15 +395,10 @@ static unsigned fetch(unsigned destination, const struct command *c)
         d->deleted != 0) {
         expected &= typed.only != 0 ? words_match(typed.only) : d->deleted;
     }
-    /* A --once whose words match nothing does not wait for the rule's refill.
-     */
-    if (is_once && d->files.count == 0 && typed.only != 0 &&
-        (words_match(typed.only) & study_paths()) == 0) {
-        expected = 0;
-    }
     /* `get` restores the deleted files that it names. */
     expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
     is_easy = must_succeed(destination, expected) &&
+              !(is_once && selects_nothing(typed)) &&
               !(is_once && !is_new && may_once_fail(d, typed));
     request = lab_run(with_own_paths(c), destination != LAB_ARCHIVE);
     code = sim_await(request);
