@@ -44,7 +44,7 @@ struct private_sample {
     int64_t mtime_ns; /* of the entry or the directory, when it was taken */
 };
 
-/* What has become of an entry at its recorded path. */
+/* The present state of the path at which an entry was recorded. */
 enum old_path {
     OLD_IS_UNKNOWN,
     OLD_HAS_ENTRY,

@@ -14,14 +14,14 @@ struct pending_follow {
     struct task task;
     char *usual;               /* the client's default download directory */
     struct handover *handover; /* state of --continue; or NULL */
-    /* Those of the orphan's rule; or NULL. As text, one that release 0.9 has
-     * stored would begin to ignore case. */
+    /* The exclusions of the orphan's rule; or NULL. They are not passed as
+     * text, since those that release 0.9 stored must stay case-sensitive. */
     struct file_selection *exclusions;
     bool has_into;       /* the user has named the directory */
     struct listing item; /* zeros for a whole group */
     char *directory;     /* the rule's, once the item is known */
     size_t cursor;       /* in the index, while the copies are checked */
-    /* What a worker examines first, for --once or --into; or NULL. */
+    /* The check of the rule's directory, for --once or --into; or NULL. */
     struct path_survey *survey;
     struct err refusal; /* of that directory */
     /* The path of the user's original, if `refusal` holds only when --into
