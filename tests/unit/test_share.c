@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include <fcntl.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <stdio.h>
 #include <string.h>
@@ -18,6 +19,8 @@
 #include "../lib/sample.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/scan/hash_checkpoint.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -39,9 +42,11 @@ struct fixture {
     struct loop *loop;
     struct disk *disk;
     struct disk_port *port;
+    struct profiledb *db; /* or NULL */
     struct share *share;
     int progress_count;
-    uint64_t progress_last, progress_total;
+    uint64_t progress_first, progress_last, progress_total;
+    uint64_t act_above; /* bytes of progress before in_progress is called */
     void (*in_progress)(struct fixture *f);
     int done_count;
     int code;
@@ -109,6 +114,7 @@ static void finish(struct fixture *f)
     disk_port_free(f->port);
     loop_free(f->loop);
     disk_free(f->disk);
+    profiledb_close(f->db);
     forget_result(f);
     free(f->leaves_path);
     sample_remove(f->directory);
@@ -124,12 +130,12 @@ static void on_progress(void *arg, uint64_t done, uint64_t total)
     struct fixture *f = arg;
 
     assert_true(done >= f->progress_last && done <= total);
-    f->progress_count++;
+    f->progress_first = f->progress_count++ == 0 ? done : f->progress_first;
     f->progress_last = done;
     f->progress_total = total;
     /* Time flies, so that every job is told. The first call is for the scan. */
     clock_freeze(clock_now_us() + 1000000, 0);
-    if (done > 0 && f->in_progress != NULL) {
+    if (done > f->act_above && f->in_progress != NULL) {
         f->in_progress(f);
         f->in_progress = NULL;
     }
@@ -176,6 +182,7 @@ static void begin(struct fixture *f, const char *name, uint32_t piece_length)
     f->why[0] = '\0';
     f->left_out[0] = '\0';
     f->share = share_start(&(struct share_setup){.port = f->port,
+                                                 .db = f->db,
                                                  .path = path,
                                                  .root_pem = "a root\n",
                                                  .piece_length = piece_length,
@@ -701,6 +708,223 @@ static void share_start_beneath_top(void **state)
     finish(&f);
 }
 
+/* ---- Checkpoints --------------------------------------------------------- */
+
+/* A folder's first two files are finished when it is stopped in the third. */
+enum {
+    SMALL = 100,
+    MEDIUM = 5 * PIECE + 1,
+    LARGE = 400 * PIECE,
+    FINISHED = SMALL + MEDIUM
+};
+
+static void start_with_profile(struct fixture *f)
+{
+    start(f, 1);
+    assert_int_equal(profiledb_open(f->directory, &f->db, &(struct err){0}), 0);
+    sample_write(f->directory, "stuff/a", SMALL);
+    sample_write(f->directory, "stuff/b", MEDIUM);
+    sample_write(f->directory, "stuff/c", LARGE);
+}
+
+static void interrupt(struct fixture *f, uint32_t piece_length)
+{
+    f->act_above = FINISHED;
+    f->in_progress = cancel_now;
+    assert_int_equal(share(f, "stuff", piece_length), P2P_ECANCELED);
+}
+
+/* Returns the path of the only checkpoint, for free(); or NULL. */
+static char *find_checkpoint(const struct fixture *f)
+{
+    char *pattern = at(f, "hashes-*.checkpoint");
+    glob_t found = {0};
+    char *path = glob(pattern, 0, NULL, &found) == 0
+                     ? mem_strdup(found.gl_pathv[0])
+                     : NULL;
+
+    globfree(&found);
+    free(pattern);
+    return path;
+}
+
+/* Share the folder, and compare the result with that of hashing all of it.
+ * Returns how many bytes were known before hashing began. */
+static uint64_t resume(struct fixture *f, uint32_t piece_length)
+{
+    char *folder = realpath(f->directory, NULL);
+    char *path = mem_join(folder, "stuff");
+    struct manifest *resumed;
+    uint64_t known;
+
+    f->progress_count = 0;
+    assert_int_equal(share(f, "stuff", piece_length), 0);
+    known = f->progress_first;
+    resumed = manifest_ref(f->m);
+    hash_checkpoint_delete(f->directory, path);
+    f->progress_count = 0;
+    assert_int_equal(share(f, "stuff", piece_length), 0);
+    assert_int_equal(f->progress_first, 0);
+    assert_memory_equal(resumed->hash, f->m->hash, MANIFEST_HASH);
+    manifest_free(resumed);
+    free(path);
+    free(folder);
+    return known;
+}
+
+static void share_start_after_cancel(void **state)
+{
+    uint8_t leaves[PIECE / BLOCK][32];
+    struct fixture f;
+    int fd;
+
+    (void)state;
+    start_with_profile(&f);
+    interrupt(&f, PIECE);
+    memset(&requests, 0, sizeof requests);
+    assert_int_equal(share(&f, "stuff", PIECE), 0);
+    assert_int_equal(requests.bytes, LARGE);
+    fd = open(f.leaves_path, O_RDONLY);
+    assert_int_equal(leaves_read(fd, f.m, 1, leaves), P2P_ENOENT);
+    assert_int_equal(leaves_read(fd, f.m, f.m->piece_count - 1, leaves), 0);
+    close(fd);
+    assert_int_equal(resume(&f, PIECE), FINISHED);
+    assert_null(find_checkpoint(&f)); /* a quick share writes none */
+    finish(&f);
+}
+
+static void let_interval_pass(struct fixture *f)
+{
+    (void)f;
+    clock_freeze(clock_now_us() + HASH_CHECKPOINT_INTERVAL_MS * 1000, 0);
+}
+
+/* A share that ends well writes nothing at its end, just like a crash. */
+static void share_start_after_crash(void **state)
+{
+    struct fixture f;
+
+    (void)state;
+    start_with_profile(&f);
+    f.in_progress = let_interval_pass;
+    assert_int_equal(share(&f, "stuff", PIECE), 0);
+    assert_int_equal(resume(&f, PIECE), FINISHED + LARGE);
+    finish(&f);
+}
+
+/* The edit keeps the file's size and mtime. */
+static void share_start_after_cancel_and_edit(void **state)
+{
+    struct stat before, after;
+    struct fixture f;
+    char *path;
+    int fd;
+
+    (void)state;
+    start_with_profile(&f);
+    interrupt(&f, PIECE);
+    path = at(&f, "stuff/b");
+    fd = open(path, O_WRONLY);
+    assert_int_equal(fstat(fd, &before), 0);
+    assert_int_equal(fd_pwrite_all(fd, "edit", 4, PIECE), 0);
+    do { /* until the kernel's coarse clock has moved */
+        const struct timespec times[] = {before.st_atim, before.st_mtim};
+
+        assert_int_equal(futimens(fd, times), 0);
+        assert_int_equal(fstat(fd, &after), 0);
+    } while (after.st_ctim.tv_nsec == before.st_ctim.tv_nsec &&
+             after.st_ctim.tv_sec == before.st_ctim.tv_sec);
+    close(fd);
+    free(path);
+    assert_int_equal(resume(&f, PIECE), SMALL);
+    finish(&f);
+}
+
+static void share_start_after_cancel_in_other_pieces(void **state)
+{
+    static const struct {
+        uint32_t piece_length;
+        uint64_t known;
+    } cases[] = {
+        {2 * PIECE, FINISHED}, {16 * PIECE, FINISHED}, {PIECE / 2, SMALL}};
+    struct fixture f;
+
+    (void)state;
+    start_with_profile(&f);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        interrupt(&f, PIECE);
+        assert_int_equal(resume(&f, cases[i].piece_length), cases[i].known);
+    }
+    finish(&f);
+}
+
+static void share_start_after_cancel_finds_key(void **state)
+{
+    static const char key[] =
+        "-----BEGIN OPENSSH PRIVATE KEY-----\n"
+        "b3BlbnNzaC1rZXktdjEAAAAABG5vbmUAAAAEbm9uZQAAAAAAAAABAAAAMwAAAAtz\n"
+        "-----END OPENSSH PRIVATE KEY-----\n";
+    struct fixture f;
+    char *path;
+
+    (void)state;
+    start_with_profile(&f);
+    path = at(&f, "stuff/a note");
+    assert_int_equal(fd_create_file(path, key, sizeof key - 1, 0600), 0);
+    free(path);
+    interrupt(&f, PIECE);
+    assert_int_equal(resume(&f, PIECE), FINISHED);
+    assert_int_equal(f.m->file_count, 3);
+    finish(&f);
+}
+
+/* The damaged record is lost, and can be stored again. */
+static void share_start_with_damaged_checkpoint(void **state)
+{
+    struct fixture f;
+    uint8_t *data;
+    size_t size;
+
+    (void)state;
+    start_with_profile(&f);
+    for (int is_torn = 0; is_torn < 2; is_torn++) {
+        char *path;
+
+        interrupt(&f, PIECE);
+        path = find_checkpoint(&f);
+        assert_int_equal(fd_read_file(path, PIECE, &data, &size), 0);
+        data[size - 1] ^= 1;
+        assert_int_equal(fd_replace_file(path, data, size - is_torn, 0600), 0);
+        f.progress_count = 0;
+        interrupt(&f, PIECE);
+        assert_int_equal(f.progress_first, SMALL);
+        assert_int_equal(resume(&f, PIECE), FINISHED);
+        free(data);
+        free(path);
+    }
+    finish(&f);
+}
+
+static void hash_checkpoint_expire_unused(void **state)
+{
+    struct stat status;
+    struct fixture f;
+    char *path;
+
+    (void)state;
+    start_with_profile(&f);
+    interrupt(&f, PIECE);
+    path = find_checkpoint(&f);
+    assert_int_equal(stat(path, &status), 0);
+    for (int days = 29; days <= 31; days += 2) {
+        clock_freeze(clock_now_us(), status.st_mtime + days * 86400);
+        hash_checkpoint_expire(f.directory);
+        assert_int_equal(access(path, F_OK), days < 30 ? 0 : -1);
+    }
+    free(path);
+    finish(&f);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -718,6 +942,13 @@ int main(void)
         cmocka_unit_test(share_start_changed_before_the_end),
         cmocka_unit_test(share_start_port_freed),
         cmocka_unit_test(share_start_beneath_top),
+        cmocka_unit_test(share_start_after_cancel),
+        cmocka_unit_test(share_start_after_crash),
+        cmocka_unit_test(share_start_after_cancel_and_edit),
+        cmocka_unit_test(share_start_after_cancel_in_other_pieces),
+        cmocka_unit_test(share_start_after_cancel_finds_key),
+        cmocka_unit_test(share_start_with_damaged_checkpoint),
+        cmocka_unit_test(hash_checkpoint_expire_unused),
     };
 
     return cmocka_run_group_tests_name("engine/share", tests, NULL, NULL);

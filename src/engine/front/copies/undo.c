@@ -9,7 +9,9 @@
 #include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/hash_checkpoint.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/removal.h"
@@ -120,6 +122,7 @@ static void expire_work(void *db)
     trash_expire(db);
     item_base_expire(db);
     versions_expire(db);
+    hash_checkpoint_expire(profiledb_dir(db));
 }
 
 static void expire_trash(void *db)

@@ -95,7 +95,9 @@ void read_ahead_until(struct read_ahead *r, uint32_t end)
         if (r->piece >= file_end) {
             r->file++;
         } else {
-            request(r, f, end);
+            if (!f->is_restored) {
+                request(r, f, end);
+            }
             r->piece = MIN(file_end, end);
         }
     }

@@ -29,7 +29,9 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/bitrot.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/scan/extent.h"
+#include "engine/local/scan/hash_checkpoint.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/key_check.h"
 #include "engine/local/scan/sidecar_set.h"
@@ -99,7 +101,9 @@ struct share {
     struct leftout lost; /* lost_content.h */
     struct map *local;   /* of published_restore() */
     uint32_t piece_count;
-    uint8_t (*hashes)[32]; /* of pieces */
+    uint8_t (*hashes)[32];              /* of pieces */
+    struct hash_checkpoint *checkpoint; /* until all is hashed; or NULL */
+    bool reuses_hashes; /* so the leaves of some files may be missing */
     struct read_ahead *read_ahead;
     int leaves_fd;
     struct manifest *manifest;
@@ -129,6 +133,8 @@ static void share_unref(struct share *s)
         close(s->leaves_fd);
         (void)unlink(s->leaves_path);
     }
+    hash_checkpoint_save(s->checkpoint);
+    hash_checkpoint_free(s->checkpoint);
     read_ahead_free(s->read_ahead);
     tree_close(&s->tree);
     leftout_close(&s->lost);
@@ -370,6 +376,24 @@ static int make_leaves(struct share *s, struct err *e)
                : 0;
 }
 
+static void prepare_hashing(struct share *s, struct chunk *c)
+{
+    s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
+    if (s->db != NULL) {
+        s->checkpoint = hash_checkpoint_open(profiledb_dir(s->db), &s->tree,
+                                             s->piece_length, s->hashes);
+    }
+    s->reuses_hashes = s->known != NULL;
+    for (size_t i = 0; i < s->tree.count; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+
+        c->bytes += f->source > 0 || f->is_restored ? f->stamp.size : 0;
+        s->reuses_hashes |= f->is_restored;
+    }
+    s->read_ahead = read_ahead_new(&s->tree, s->piece_length);
+    (void)make_leaves(s, &c->err);
+}
+
 static void plan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -426,13 +450,9 @@ static void plan_work(void *arg)
             !s->accepts_decay) {
             hash_reuse_skip_decayed(s->known, &s->tree, i);
         }
-        c->bytes +=
-            s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
     }
     if (number_pieces(s, &c->err) == 0) {
-        s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
-        s->read_ahead = read_ahead_new(&s->tree, s->piece_length);
-        (void)make_leaves(s, &c->err);
+        prepare_hashing(s, c);
     }
 }
 
@@ -528,6 +548,7 @@ static int hash_one(struct share *s, size_t file, int fd, uint32_t piece,
         merkle_piece_root((const merkle_hash *)leaves, count, f->stamp.size,
                           s->piece_length, s->hashes[piece]);
         c->bytes += length;
+        hash_checkpoint_add_piece(s->checkpoint, file);
     }
     if (rv == 0 && leaves_are_kept(f->stamp.size) &&
         atomic_load(&f->failure) == LEFTOUT_NONE) {
@@ -545,7 +566,8 @@ static int hash_file(struct share *s, size_t file, uint32_t *piece,
     struct tree_file *f = &s->tree.files[file];
     uint32_t at = *piece, end = f->first_piece + f->piece_count;
     int fd = -1;
-    int rv = f->piece_count > 0 ? tree_open(&s->tree, file, &fd, &c->err) : 0;
+    const bool needs_reading = f->piece_count > 0 && !f->is_restored;
+    int rv = needs_reading ? tree_open(&s->tree, file, &fd, &c->err) : 0;
 
     *piece = end = end < c->end ? end : c->end;
     if (fd < 0) {
@@ -584,24 +606,6 @@ static void chunk_work(void *arg)
 
 /* ---- On workers: the end ------------------------------------------------ */
 
-/* Leaves that cannot be read are left as holes, and made when a peer asks. */
-static int copy_leaves(const struct share *s, int fd, uint64_t size,
-                       uint64_t from, uint64_t to)
-{
-    uint64_t bytes = (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK * SHA256_SIZE;
-    int rv = 0;
-
-    for (uint64_t at = 0; leaves_are_kept(size) && at < bytes && rv == 0;
-         at += DISK_BUFFER) {
-        size_t now = bytes - at < DISK_BUFFER ? bytes - at : DISK_BUFFER;
-
-        if (fd_pread_all(fd, disk_scratch(), now, from + at) == 0) {
-            rv = fd_pwrite_all(s->leaves_fd, disk_scratch(), now, to + at);
-        }
-    }
-    return rv;
-}
-
 /* The new leaves move to the pieces that they have in the manifest. Those of
  * known files stay holes: a copy would write 2 MB for each GB of the folder. */
 static int gather_leaves(struct share *s, struct err *e)
@@ -612,14 +616,14 @@ static int gather_leaves(struct share *s, struct err *e)
     for (size_t i = 0; i < m->file_count && rv == 0; i++) {
         const struct tree_file *f = &s->tree.files[i];
 
-        if (f->source == 0) {
-            rv = copy_leaves(
-                s, hashed, f->stamp.size,
+        if (f->source == 0 && !f->is_restored) {
+            rv = leaves_copy(
+                hashed, s->leaves_fd, f->stamp.size,
                 leaves_place(m->piece_length, f->first_piece),
                 leaves_place(m->piece_length, m->files[i].first_piece));
         }
     }
-    if (rv == 0 && s->known != NULL &&
+    if (rv == 0 && s->reuses_hashes &&
         ftruncate(s->leaves_fd,
                   (off_t)leaves_place(m->piece_length, m->piece_count)) < 0) {
         rv = err_from_errno(errno);
@@ -761,6 +765,8 @@ static void finish_work(void *arg)
     if (atomic_load(&s->is_cancelled)) {
         return;
     }
+    hash_checkpoint_free(s->checkpoint);
+    s->checkpoint = NULL;
     hold_decayed(s);
     if (tree_finish(&s->tree, &c->err) == 0 && drop_keys(s, &c->err) == 0 &&
         keep_entries(s, &c->err) == 0) {
@@ -783,7 +789,7 @@ static void finish_work(void *arg)
         (void)rules_store_verdicts(s->tree.rules, s->tree.is_whole);
     }
     if (c->err.code == 0 &&
-        (s->known != NULL || s->manifest->piece_count != s->piece_count)) {
+        (s->reuses_hashes || s->manifest->piece_count != s->piece_count)) {
         (void)gather_leaves(s, &c->err);
     }
 }

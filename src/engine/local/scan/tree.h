@@ -37,8 +37,9 @@ struct tree_file {
     uint32_t first_piece, piece_count; /* the user's */
     uint32_t
         source; /* hash_reuse.h: the file that has its hashes, plus 1; or 0 */
-    bool is_decayed; /* its content no longer has them */
-    bool is_key;     /* hashing has found a private key (key_check.h) */
+    bool is_decayed;  /* its content no longer has them */
+    bool is_key;      /* hashing has found a private key (key_check.h) */
+    bool is_restored; /* hash_checkpoint.h had the hashes of its pieces */
 };
 
 struct tree_extra {

@@ -145,6 +145,23 @@ int leaves_write(int fd, const struct manifest *m, uint32_t piece,
                          leaves_place(m->piece_length, piece));
 }
 
+int leaves_copy(int from_fd, int to_fd, uint64_t size, uint64_t from,
+                uint64_t to)
+{
+    uint64_t bytes = (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK * SHA256_SIZE;
+    int rv = 0;
+
+    for (uint64_t at = 0; leaves_are_kept(size) && at < bytes && rv == 0;
+         at += DISK_BUFFER) {
+        size_t now = bytes - at < DISK_BUFFER ? bytes - at : DISK_BUFFER;
+
+        if (fd_pread_all(from_fd, disk_scratch(), now, from + at) == 0) {
+            rv = fd_pwrite_all(to_fd, disk_scratch(), now, to + at);
+        }
+    }
+    return rv;
+}
+
 void leaves_keep(const char *state_dir, const struct manifest *m,
                  const char *path)
 {

@@ -32,6 +32,12 @@ int leaves_read(int fd, const struct manifest *m, uint32_t piece,
 int leaves_write(int fd, const struct manifest *m, uint32_t piece,
                  const uint8_t (*leaves)[32], uint32_t count);
 
+/* Copy the leaves of a file of `size` bytes between the offsets of two open
+ * files. Leaves that cannot be read are left as holes, and made when a peer
+ * asks. Worker. */
+int leaves_copy(int from_fd, int to_fd, uint64_t size, uint64_t from,
+                uint64_t to);
+
 /* The same as leaves_read(), on any thread: P2P_EAGAIN when that would wait for
  * the disk. */
 int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,

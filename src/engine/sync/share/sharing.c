@@ -15,6 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
+#include "engine/local/scan/hash_checkpoint.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
@@ -222,6 +223,9 @@ void sharing_drop(struct sharecmd *s)
     if (s->leaves_path != NULL) {
         unlink(s->leaves_path); /* already gone if the item was adopted */
     }
+    if ((s->has_succeeded || s->is_adopted) && !s->is_served) {
+        hash_checkpoint_delete(s->core->state_dir, s->path);
+    }
     sharing_leave_command(s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
     if (map_count(s->core->shares) == 0) {
@@ -252,6 +256,7 @@ void sharing_end(struct sharecmd *s, int code, const char *text)
     void *arg = s->arg;
     char why[ERR_TEXT_MAX];
 
+    s->has_succeeded = code == 0;
     if (on_end == NULL) {
         answer(s, code, text);
         sharing_drop(s);

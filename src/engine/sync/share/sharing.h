@@ -86,7 +86,8 @@ struct sharecmd {
     bool has_yielded;      /* it waited for a lock after the scan */
     bool has_stopped_download;
     bool is_adopted; /* the item's transfer answers the command */
-    bool resumes;    /* the files are a stopped download that is still listed */
+    bool has_succeeded;
+    bool resumes; /* the files are a stopped download that is still listed */
     /* For a new version of an item. If `has_old`, `replaces` is the hash of the
      * local version that it follows. */
     uint8_t replaces[MANIFEST_HASH];
