@@ -237,9 +237,11 @@ def damaged_enclosing_update(lab: Lab, anna: Client, bob: Client) -> None:
     (outer / '.p2pignore').write_text('x\n')
     desk.write(x='private')
     share(anna, outer)
-    damage(anna, 'patterns %s' % outer)
-    desk.publish()  # stores the inner patterns again
+    anna.stop()
+    check(change(anna, 'UPDATE meta SET checksum = checksum + 1 WHERE key = ?',
+                 b'patterns ' + bytes(outer)) == 1, 'the row of the outer folder')
     (outer / '.p2pignore').unlink()
+    anna.start()
     (desk.top / '.p2pignore').write_bytes(b'\0\1')
     newest = lap.publish(x='of the laptop')
     wait_for(lambda: version(anna, 'docs') == newest, 'the version')

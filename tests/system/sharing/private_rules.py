@@ -6,7 +6,6 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor, wait
 from functools import partial
 from pathlib import Path
 
@@ -18,8 +17,6 @@ from publishlib import contents, version
 from shelllib import Shell, converse
 from statuslib import entries, restart, shell
 from turnlib import computers
-
-SAVE_S = 0.7  # how long a slow editor leaves its file empty
 
 
 def secrets(lab: Lab, anna: Client, bob: Client) -> None:
@@ -230,6 +227,19 @@ def linked_save(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a b.raw', 'the empty file ends them afterwards')
 
 
+def enclosing_save(lab: Lab, anna: Client, bob: Client) -> None:
+    """The same for the .p2pignore of a directory above, which is not shared."""
+    folder, file = Folder(anna, MODES[0], 'a b.raw'), Path(lab.path('.p2pignore'))
+    file.write_text('*.raw\n')
+    folder.expect('a', 'the first version')
+    with open(file, 'w'):
+        folder.expect('a', 'the last patterns apply while the file is open')
+        file.unlink()
+    folder.expect('a', 'and while it is missing')
+    file.touch()
+    folder.expect('a b.raw', 'an empty file ends them')
+
+
 def remote_save(lab: Lab, anna: Client, bob: Client) -> None:
     """The writer is on the server of a file system, so this side cannot see it."""
     server, top = Path(lab.path('server')), Path(lab.path('top'))
@@ -240,15 +250,18 @@ def remote_save(lab: Lab, anna: Client, bob: Client) -> None:
         skip_part('this needs bindfs, and the right to mount')
         return
     try:
-        folder = Folder(anna, MODES[0], 'a b.raw', '*.raw')
-        folder.expect('a', 'the first version')
-        with ThreadPoolExecutor() as pool, open(server / '.p2pignore', 'w') as file:
-            share = pool.submit(anna.do, MODES[0] % top)
-            wait([share], timeout=SAVE_S)
-            file.write('*.raw\n')
-        check(share.result() and 'b.raw' not in folder.paths(), 'a scan during the save waits')
-        (server / '.p2pignore').write_text('')
-        folder.expect('a b.raw', 'a file that stays empty ends the patterns')
+        folder = Folder(anna, MODES[0], 'a b.raw album/c album/d.xmp', '*.raw')
+        folder.ignore('*.xmp', 'album')
+        folder.expect('a album/c', 'the first version')
+        for text in '', '#' * 4095 + '\n':
+            for directory in server, server / 'album':
+                (directory / '.p2pignore').write_text(text)
+            folder.expect('a album/c', 'a save has stopped after %d bytes' % len(text))
+        notes = entries(anna, 'unpublished', 'lost_patterns')
+        check(len(notes) == 2 and all('add a comment' in note['message'] for note in notes),
+              'status says how to end the patterns')
+        folder.ignore('# no patterns')
+        folder.expect('a b.raw album/c', 'the advice')
     finally:
         subprocess.run(['fusermount', '-uz', top] if os.geteuid() else ['umount', '-l', top],
                        check=False)

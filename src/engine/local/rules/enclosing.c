@@ -49,7 +49,8 @@ void enclosing_add_above(struct profiledb *db, const char *path,
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
         char *top = mem_strndup(path, (size_t)(at - path));
 
-        if (noted_was_shared(db, top) || has_patterns(top)) {
+        if (noted_was_shared(db, top) || has_patterns(top) ||
+            rules_get_patterns_state(db, top) != LASTIGNORE_NONE) {
             add_outer(db, top, at + 1, list);
         }
         free(top);
@@ -87,6 +88,19 @@ int enclosing_check(const struct rules_outer *o, struct err *e)
                      : rules_check(o->rules, e);
 }
 
+/* A directory that is not shared has no scan that would store its last text. */
+static void remember_text(const struct rules *outer)
+{
+    char *last = rules_recall_patterns(outer->setup.db, outer->top);
+    const char *text = outer->root->text;
+
+    if (outer->state == LASTIGNORE_PRESENT &&
+        strcmp(text, last != NULL ? last : "") != 0) {
+        rules_remember_patterns(outer->setup.db, outer->top, text);
+    }
+    free(last);
+}
+
 void enclosing_open(struct rules *r)
 {
     char *real = realpath(r->top, NULL);
@@ -107,6 +121,9 @@ void enclosing_open(struct rules *r)
             (*o)->rules, directories_parent((*o)->rules, (*o)->inside));
         if (r->err.code == 0) {
             (void)enclosing_check(*o, &r->err);
+        }
+        if (r->setup.remembers) {
+            remember_text((*o)->rules);
         }
         (*o)->rules->inner = r;
         o = &(*o)->next;

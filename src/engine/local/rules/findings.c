@@ -181,6 +181,13 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
         }
         return describe_moved(w, m);
     case FINDING_LOST_PATTERNS:
+        if (m->by->save == IGNOREFILE_MAY_BE_CUT) {
+            return mem_printf(
+                _("The .p2pignore of %s may be only half saved, so the last "
+                  "patterns still keep files private. To end them, add a "
+                  "comment line to it."),
+                w->path);
+        }
         return mem_printf(
             _("%s has lost its .p2pignore, so the last patterns still "
               "keep files private. An empty .p2pignore ends them."),
@@ -267,7 +274,7 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
                m->ignored != PRIVACY_FIRM) {
         add(r, FINDING_REPLACED_PATTERNS, path, m->length, m);
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
-               m->by->is_remembered) {
+               (m->by->is_remembered || m->by->save == IGNOREFILE_MAY_BE_CUT)) {
         add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);
     }
 }

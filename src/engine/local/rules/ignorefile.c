@@ -10,10 +10,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/disk.h"
-#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/open_writers.h"
-#include "util/clock.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -22,10 +20,8 @@
 #include "wire/ignore.h"
 #include "wire/ignore_lines.h"
 
-enum {
-    SAVE_MS = 2000,     /* a save over a network may take this long */
-    CLOCK_SKEW_S = 900, /* a file server's clock may be this far behind */
-};
+/* Programs write a file in blocks of a multiple of this size. */
+enum { BLOCK_BYTES = 4096 };
 
 int ignorefile_refuse_binary(const char *name, struct err *e)
 {
@@ -86,7 +82,7 @@ static enum open_writers_state find_writer(const char *path)
     if (dir >= 0) {
         state = open_writers_find(dir, name);
     }
-    if (state == OPEN_WRITERS_NONE && mounts_has_server(dir)) {
+    if (state == OPEN_WRITERS_NONE && diskping_remote_device(path) != 0) {
         state = OPEN_WRITERS_UNKNOWN;
     }
     fd_close(dir);
@@ -95,47 +91,48 @@ static enum open_writers_state find_writer(const char *path)
     return state;
 }
 
-static bool is_recent(const char *path)
+/* Where writers cannot be seen, a file that is empty or ends with a whole block
+ * may be half saved, however old it is. */
+static enum ignorefile_state examine_save(const char *path, const char *text)
 {
-    struct stat status;
-
-    return stat(path, &status) < 0 ||
-           status.st_ctime > clock_wall() - CLOCK_SKEW_S;
-}
-
-/* A writer that cannot be seen gets time to finish. One that has finished since
- * `text` was read has changed it. */
-static bool is_unfinished(const char *directory, const char *text)
-{
-    char *path = mem_join(directory, IGNORE_FILE), *now = NULL;
     const enum open_writers_state writer = find_writer(path);
-    bool is = writer == OPEN_WRITERS_EXISTS;
+    struct stat status;
+    const bool ends_with_block =
+        stat(path, &status) < 0 || status.st_size % BLOCK_BYTES == 0;
+    char *now = NULL;
+    bool has_changed;
 
-    if (writer == OPEN_WRITERS_UNKNOWN && is_recent(path)) {
-        is = !disk_sleep(SAVE_MS);
-    }
     (void)ignorefile_read(path, &now, NULL);
-    is |= !text_equal(now, text);
+    has_changed = !text_equal(now, text);
     free(now);
-    free(path);
-    return is;
+    if (has_changed || writer == OPEN_WRITERS_EXISTS) {
+        return IGNOREFILE_BEING_SAVED;
+    }
+    return writer == OPEN_WRITERS_UNKNOWN && ends_with_block
+               ? IGNOREFILE_MAY_BE_CUT
+               : IGNOREFILE_WHOLE;
 }
 
-void ignorefile_complete(const char *directory, const char *last, char **text)
+void ignorefile_complete(struct rules_directory *d, const char *last)
 {
-    char *start = *text, *missing;
+    char *start = d->text, *missing, *path;
 
-    if (start == NULL || last == NULL || strcmp(start, last) == 0) {
+    if (last == NULL || strcmp(start, last) == 0) {
         return;
     }
     missing = ignore_lines_minus(last, start, IGNORE_LINES_ALL);
-    if (*missing != '\0' && is_unfinished(directory, start)) {
+    path = mem_join(d->absolute, IGNORE_FILE);
+    if (*missing != '\0') {
+        d->save = examine_save(path, start);
+    }
+    if (d->save != IGNOREFILE_WHOLE) {
         const bool is_in_line =
             *start != '\0' && start[strlen(start) - 1] != '\n';
 
-        *text = mem_printf("%s%s%s", start, is_in_line ? "\n" : "", missing);
+        d->text = mem_printf("%s%s%s", start, is_in_line ? "\n" : "", missing);
         free(start);
     }
+    free(path);
     free(missing);
 }
 

@@ -12,8 +12,8 @@ int ignorefile_refuse_binary(const char *name, struct err *e);
  * usable file; free() it. A missing file is no error, but a broken link is. */
 int ignorefile_read(const char *path, char **text, struct err *e);
 
-/* Saving a file in place empties it first. If `*text` was read from `directory`
- * during that, add the lines of `last` that it lacks. Both may be NULL. */
-void ignorefile_complete(const char *directory, const char *last, char **text);
+/* Saving a file in place empties it first. If d->text may have been read during
+ * that, add the lines of `last` that it lacks. `last` may be NULL. */
+void ignorefile_complete(struct rules_directory *d, const char *last);
 
 #endif /* P2P_ENGINE_RULES_IGNOREFILE_H */

@@ -125,7 +125,7 @@ static void load_top(struct rules *r, struct rules_directory *d)
     if (d->text != NULL && s->db != NULL) {
         char *before = rules_recall_patterns(s->db, r->top);
 
-        ignorefile_complete(r->top, before, &d->text);
+        ignorefile_complete(d, before);
         free(before);
     }
     r->state = lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
@@ -205,8 +205,7 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     if (d->text == NULL) {
         recall_nested(r, d);
     } else {
-        ignorefile_complete(directory, lastnested_text_at(r, directory),
-                            &d->text);
+        ignorefile_complete(d, lastnested_text_at(r, directory));
     }
     free(directory);
 }

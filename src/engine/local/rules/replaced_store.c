@@ -78,28 +78,27 @@ static char *describe_item(const struct rules_directory *d,
     return mem_strdup(d->replaced != NULL ? d->replaced->item.text : "");
 }
 
-/* The row follows its directory by the sample of lastnested.c. A deleted file
- * leaves no last text, since that would withdraw files that arrive later. */
+/* The last text must be the one that arrives, since any difference from it
+ * counts as an edit. A deleted file leaves none, since that would withdraw
+ * files that arrive later. The row follows its directory by the new sample. */
 static void store_last_text(const struct rules *r,
                             const struct rules_directory *d, const char *source,
                             const char *after)
 {
     struct profiledb *db = r->setup.db;
+    const char *text = source != NULL ? after : "";
 
-    if (source == NULL) {
-        lastnested_store_text(db, d->absolute, "");
-        if (d->parent == NULL &&
-            rules_get_patterns_state(db, r->top) != LASTIGNORE_NONE) {
-            rules_remember_patterns(db, r->top, "");
-        }
-    } else if (r->fd < 0) { /* a new download, which is still in its staging */
+    if (source != NULL && r->fd < 0) { /* a new download, still in staging */
         char *files =
             mem_strndup(source, (size_t)(strrchr(source, '/') - source));
 
-        lastnested_store_text_of(db, d->absolute, after, files);
+        lastnested_store_text_of(db, d->absolute, text, files);
         free(files);
-    } else {
-        lastnested_store_text(db, d->absolute, after);
+        return;
+    }
+    lastnested_store_text(db, d->absolute, text);
+    if (rules_get_patterns_state(db, d->absolute) != LASTIGNORE_NONE) {
+        rules_remember_patterns(db, d->absolute, text);
     }
 }
 

@@ -38,6 +38,13 @@ struct rules_match {
     bool is_wanted, is_included, is_traversed;
 };
 
+/* Unless a .p2pignore is whole, the lines of its last text apply too. */
+enum ignorefile_state {
+    IGNOREFILE_WHOLE,
+    IGNOREFILE_BEING_SAVED,
+    IGNOREFILE_MAY_BE_CUT, /* by a writer that this computer cannot see */
+};
+
 struct rules_directory {
     struct rules_directory *parent; /* NULL for the top */
     char *path, *absolute;
@@ -49,6 +56,7 @@ struct rules_directory {
     bool is_loaded;
     char *text; /* or NULL */
     struct ignore *patterns;
+    enum ignorefile_state save;
     bool is_remembered;              /* the file is missing or unusable */
     char *problem;                   /* why the file is unusable; or NULL */
     struct replaced_lines *replaced; /* or NULL */
