@@ -149,6 +149,31 @@ def from_another_folder(lab: Lab, bob: Client) -> None:
               'the directory that came from another folder stays private: ' + top.name)
 
 
+def held_patterns(lab: Lab, bob: Client) -> None:
+    """A watch of 0.10 does not publish a new .p2pignore."""
+    def publish(name: str) -> set[str]:
+        fill(str(top), {name: 10})
+        wait_for(lambda: name in contents(dora, 'notes'), 'the watch to publish ' + name)
+        return {path for path in contents(dora, 'notes') if path.endswith('.p2pignore')}
+
+    dora = lab.member('dora', 'club', bob, build=release_build())
+    top = Path(fill(lab.path('notes'), {'a': 10, 'old/b': 10, 'new/c': 10}))
+    dora.do('share %s club --watch' % top)
+    for directory in top, top / 'old':
+        (directory / '.p2pignore').write_text('diary\n')
+    check(not publish('d'), '0.10 holds both files back')
+    for name in 'ef':
+        dora.stop()
+        dora.build = None
+        dora.start()
+        check(not publish(name), 'so does this tree')
+    wait_for(lambda: any('.p2pignore' in row['message'] for row in dora.do('status')),
+             'status to name them')
+    for directory in top, top / 'new':
+        (directory / '.p2pignore').write_text('diary\ntaxes\n')
+    check(publish('g') == {'.p2pignore', 'new/.p2pignore'}, 'an edited or new one is published')
+
+
 def main() -> None:
     with Lab() as lab:
         bob = lab.member('bob', 'club')
@@ -156,6 +181,7 @@ def main() -> None:
         story.with_release()
         story.upgrade()
         from_another_folder(lab, bob)
+        held_patterns(lab, bob)
 
 
 run(main)

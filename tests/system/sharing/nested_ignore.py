@@ -30,7 +30,7 @@ def make_folder(lab: Lab, name: str = 'top') -> Path:
 
 
 def published(client: Client) -> set[str]:
-    return set(contents(client, 'top')) - {NESTED}
+    return set(contents(client, 'top')) - {NESTED, 'other/.p2pignore'}
 
 
 def notes(client: Client) -> str:

@@ -205,7 +205,8 @@ static struct rules_facts examine(struct rules *r, const char *path,
     f.is_required = is_required(r, path);
     f.is_download = downloads_has(&r->downloads, path, plain_last_name(path));
     f.is_hidden = r->setup.hidden != HIDDEN_ALL &&
-                  exclusion_is_temporary(plain_last_name(path));
+                  exclusion_is_temporary(plain_last_name(path)) &&
+                  !patterns_are_for_watch(r, path);
     return f;
 }
 

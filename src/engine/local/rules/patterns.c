@@ -13,19 +13,25 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/index/metarow.h"
 #include "engine/local/rules/absolute.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/ignorefile.h"
 #include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/misnamed.h"
+#include "engine/local/rules/plain.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
+#include "engine/local/rules/state.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
+
+/* The value is the text of a .p2pignore that a watch does not publish. */
+#define HELD_KEY "held patterns %s" /* directory */
 
 static atomic_bool is_nested_on = true;
 
@@ -265,6 +271,30 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d)
         d = d->parent;
     }
     return d != NULL;
+}
+
+/* Watches of releases up to 0.10 held back a new .p2pignore. An upgrade must
+ * publish nothing, so the first scan notes such a file, and it waits for an
+ * edit or a `share`. */
+bool patterns_are_for_watch(struct rules *r, const char *path)
+{
+    const struct rules_directory *d;
+    char *held;
+    bool is_held;
+
+    if (r->setup.hidden != HIDDEN_KNOWN || !r->setup.remembers ||
+        strcmp(plain_last_name(path), IGNORE_FILE) != 0) {
+        return false;
+    }
+    d = patterns_load(r, directories_parent(r, path));
+    if (!r->has_checked_keys && !state_is_published(r, path)) {
+        metarow_set(r->setup.db, mem_printf(HELD_KEY, d->absolute), d->text);
+        return false;
+    }
+    held = metarow_get(r->setup.db, mem_printf(HELD_KEY, d->absolute));
+    is_held = d->text == NULL || text_equal(held, d->text);
+    free(held);
+    return !is_held;
 }
 
 void patterns_check_last_texts(struct rules *r, const struct rules_directory *d)

@@ -24,6 +24,10 @@ bool patterns_include_only(struct rules *r, const char *path, const char *other,
 /* Whether `d` or a directory above it has an unusable nested .p2pignore. */
 bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
 
+/* Whether `path` is a .p2pignore that this scan of a watch publishes although
+ * its name is hidden, since the user's other computers need the patterns. */
+bool patterns_are_for_watch(struct rules *r, const char *path);
+
 /* Set r->err if a last text must stand in for the .p2pignore of `d` or of a
  * directory above it, but is unknown. */
 void patterns_check_last_texts(struct rules *r,

@@ -100,7 +100,7 @@ enum lastignore_state {
 /* Which hidden and temporary names are published. */
 enum rules_hidden {
     HIDDEN_ALL,
-    HIDDEN_KNOWN, /* those that are published already, as in a watch */
+    HIDDEN_KNOWN, /* published ones and .p2pignore, as in a watch */
     HIDDEN_NONE,  /* as in a served directory */
 };
 

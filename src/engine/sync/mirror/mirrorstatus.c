@@ -54,12 +54,6 @@ static void count_left_out(struct left_out_count *n, const void *path,
         rules_has_finding(cause)) {
         return;
     }
-    /* Do not count .p2pignore itself: the note on hidden names tells the user
-     * to write that file. */
-    if (cause == LEFTOUT_TEMPORARY && length == strlen(EXCLUSION_FILE) &&
-        memcmp(path, EXCLUSION_FILE, length) == 0) {
-        return;
-    }
     if (n->count++ == 0 || cause < n->first.cause) {
         free(n->first.path);
         n->first =
@@ -248,8 +242,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     for (size_t i = 0; i < w->left_out.count; i++) {
         const struct leftout_entry *x = &w->left_out.entries[i];
 
-        if ((x->cause == LEFTOUT_TEMPORARY && rules_is_nested_file(x->path)) ||
-            (x->cause == LEFTOUT_ARRIVING && !is_overdue(w, x->path))) {
+        if (x->cause == LEFTOUT_ARRIVING && !is_overdue(w, x->path)) {
             continue;
         }
         /* Skip files that were busy too briefly to get a notice. */
@@ -290,7 +283,13 @@ static void add_unserved_files(const struct mirror *s, struct rows *list)
     const void *path;
 
     while ((cause = map_next(s->told, &cursor, &path, &size)) != NULL) {
-        count_left_out(&n, path, size, *cause);
+        /* The note on hidden names tells the user to write that file. */
+        const bool is_ignore_file = size == strlen(EXCLUSION_FILE) &&
+                                    memcmp(path, EXCLUSION_FILE, size) == 0;
+
+        if (*cause != LEFTOUT_TEMPORARY || !is_ignore_file) {
+            count_left_out(&n, path, size, *cause);
+        }
     }
     for (cursor = 0;
          (refusal = map_next(s->refused, &cursor, &path, &size)) != NULL;) {

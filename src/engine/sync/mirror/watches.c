@@ -331,7 +331,7 @@ static void on_left_out(void *arg, const struct leftout *l)
             }
         }
         leftout_add(&w->left_out, x.path, x.cause);
-        if (is_news && !rules_is_nested_file(x.path)) {
+        if (is_news) {
             mirrornews_tell_of_watch(w, &x);
         }
     }
