@@ -79,6 +79,27 @@ def moved_secrets(lab: Lab, anna: Client, bob: Client) -> None:
     folder.advice('still_published')
 
 
+def served_password(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[2], 'a box/p2ptui-password', '!/box/p2ptui-password')
+    folder.expect('a box/p2ptui-password', 'a line includes it')
+    folder.move('box', 'server')
+    folder.add('other/p2ptui-password')
+    for what in 'it moves with its directory, and no other is published', 'it stays there':
+        folder.expect('a server/p2ptui-password', what)
+    folder.ignore(folder.advice('still_published')[0])
+    folder.expect('a', 'the advice withdraws it')
+
+
+def new_patterns(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[1], 'a album/b')
+    (folder.top / '.p2pignore').unlink()
+    folder.expect('a album/b', 'the first version')
+    folder.ignore('*.raw')
+    folder.ignore('*.xmp', 'album')
+    wait_for(lambda: {'.p2pignore', 'album/.p2pignore'} <= contents(anna, 'top').keys(),
+             'a watch to publish new patterns, which other computers need')
+
+
 def not_utf8(lab: Lab, anna: Client, bob: Client) -> None:
     def share() -> dict[str, str]:
         return {one['path']: one['cause'] for one in anna.do(MODES[0] % folder.top)[0]['left_out']}
@@ -443,7 +464,7 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
        for part in (secrets, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
                     backups_and_journals, published_bin, not_utf8, home, linked_save, remote_save,
-                    moved_secrets)},
+                    enclosing_save, moved_secrets, served_password, new_patterns)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]

@@ -11,11 +11,13 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "engine/local/rules/published_content.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/state.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
+#include "wire/manifest.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 
@@ -167,8 +169,13 @@ bool secrets_match(const struct rules *r, const char *path, bool is_directory)
 
 bool secrets_has_moved(struct rules *r, const char *path)
 {
+    uint8_t root[MANIFEST_HASH];
+
     if (r->setup.is_provisional) {
         (void)map_put_text(r->secrets, path, r);
+    }
+    if (r->setup.served != NULL) { /* its items have no directories */
+        return published_content_has_moved(r, path, root);
     }
     return state_has_moved(r, path);
 }
