@@ -122,6 +122,8 @@ def local_edits(lab: Lab, anna: Client, bob: Client) -> None:
     check(share(lap) == {'good.raw'}, "an arriving '!' includes nothing; an old one stays")
     lap.write(**{IGNORE: '*.log\n!a.*\n'})
     check(share(lap) == {'good.raw', 'a.bak'}, 'a line that is deleted here ends')
+    lap.write(**{IGNORE: None, 'b.bak': 'text'})
+    check(share(lap) == {'good.raw', 'a.bak', 'b.bak'}, 'losing the file does not bring it back')
     lap.write(**{IGNORE: '*.log\n!a.*\n*.raw\n*.log\n'})
     share(lap)
     check(not entries(lap.client, 'unpublished', NOTE), 'writing the lines again ends the notes')

@@ -71,26 +71,6 @@ static void apply_edits(struct replaced_lines *lines, const char *present,
     free(ended);
 }
 
-/* Losing the file is no edit. Its last text may be older than the update, so
- * only its new '!' lines count. free(). */
-static char *find_present_text(const struct rules_directory *d,
-                               const char *const fields[FIELDS])
-{
-    char *newer, *added, *text;
-
-    if (d->text != NULL && !d->is_remembered) {
-        return mem_strdup(d->text);
-    }
-    newer = ignore_lines_minus(d->text != NULL ? d->text : "",
-                               fields[FIELD_BEFORE], IGNORE_LINES_INCLUDING);
-    added = ignore_lines_minus(newer, fields[FIELD_ARRIVED],
-                               IGNORE_LINES_INCLUDING);
-    text = mem_printf("%s\n%s", fields[FIELD_ARRIVED], added);
-    free(newer);
-    free(added);
-    return text;
-}
-
 void replaced_lines_load(struct rules *r, struct rules_directory *d,
                          const char *origin)
 {
@@ -99,16 +79,16 @@ void replaced_lines_load(struct rules *r, struct rules_directory *d,
     char *copy =
         text_equal(row, ROW_UNKNOWN) ? replace_damaged(r, d) : mem_strdup(row);
     const char *fields[FIELDS];
-    char *rest = copy, *present;
+    char *rest = copy;
 
     for (size_t i = 0; i < FIELDS; i++) {
         fields[i] = rest != NULL ? strsep(&rest, REPLACED_SEPARATOR) : "";
     }
     lines->origin = mem_strdup(origin);
     arrived_files_decode(d, fields[FIELD_ITEM], &lines->item);
-    present = find_present_text(d, fields);
-    apply_edits(lines, present, fields, rest);
-    free(present);
+    /* Losing the file is no edit: its last text stands in for it. */
+    apply_edits(lines, d->text != NULL ? d->text : fields[FIELD_ARRIVED],
+                fields, rest);
     lines->own = absolute_parse(r, d, lines->own_text);
     lines->patterns = mem_calloc(lines->count + 1, sizeof(struct ignore *));
     for (size_t i = 0; i < lines->count; i++) {
