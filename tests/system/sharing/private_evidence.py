@@ -7,10 +7,10 @@ from functools import partial
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run
+from clientlib import Client, Lab, check, run, wait_for
 from ignorelib import MODES, Folder
 from placelib import fill
-from publishlib import contents
+from publishlib import contents, version
 from turnlib import computers
 
 
@@ -26,6 +26,34 @@ def cleaned(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect(public, 'published files are renamed while their ignored copies are deleted')
     folder.add('docs/index.html docs/data/results')
     folder.expect(public + ' docs/index.html docs/data/results', 'later namesakes')
+
+
+def cleaned_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b c draft/text draft/notes', '/draft/notes')
+    folder.expect('a b c draft/text', 'the first version')
+    (folder.top / 'draft/notes').unlink()
+    folder.move('draft', 'review')
+    folder.expect('a b c review/text', 'the ignored file is deleted, and its parent renamed')
+    (folder.top / 'review/notes').write_text('for everybody')
+    folder.move('review', 'final')
+    folder.expect('a b c final/text final/notes', 'a later namesake beside the same files')
+
+
+def arrived_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    """An update moves the published files of a directory that is private here."""
+    desk, lap = computers(lab, anna, {'a': 'a', 'trip/b': 'a photo', '.p2pignore': '/trip/raw\n'})
+    lap.write(**{'trip/raw/own': 'private'})
+    lap.publish()
+    desk.publish(**{'.p2pignore': '', 'trip/raw/sent': 'public'})
+    for _ in range(2):
+        wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
+        lap.take()
+        lap.publish()
+        if (desk.top / 'trip').exists():
+            (desk.top / 'trip').rename(desk.top / 'rome')
+            desk.publish()
+    lap.client.do(MODES[0] % (lap.top / 'rome'))
+    check(contents(lap.client, 'rome').keys() == {'b', 'raw/sent'}, 'they are public there')
 
 
 def copied(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
@@ -413,7 +441,8 @@ PARTS = {**{part.__name__: [part]
                          moved_namesake, edited_copy, subfolder_first, subfolder_edited,
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
-                         owner_returned, owner_emptied)},
+                         owner_returned, owner_emptied, cleaned_and_renamed,
+                         arrived_and_renamed)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

@@ -134,6 +134,27 @@ static bool has_neighbours(const struct move_candidate *n,
            !sample_lacks_top_files(&files);
 }
 
+/* An update may move the files that arrived in a private directory to a
+ * published one. Only an unpublished file shows that the rest has come too. */
+static bool has_unpublished_file(const struct move_candidate *n,
+                                 const struct buf *sample)
+{
+    struct unpack rest = sample_unpack(sample);
+    const char *inside;
+    bool has = false;
+
+    while (!has && (inside = sample_next_path(&rest)) != NULL) {
+        char *path =
+            mem_printf("%.*s%s", (int)n->parent->prefix, n->path, inside);
+        struct stat status;
+
+        has = !state_is_in_previous(n->r, path) &&
+              beneath_stat(n->dir, inside, &status) == 0;
+        free(path);
+    }
+    return has;
+}
+
 /* Whether a new directory can be a copy of the recorded one, whose files may
  * have been removed or edited. No directory is copied into itself. */
 static bool may_be_copy(const struct move_candidate *n,
@@ -191,10 +212,14 @@ static enum resemblance compare_private(const struct move_candidate *n,
 {
     const struct sample_match own =
         sample_compare_listed(n->dir, private_entry_sample(h), n->listing);
-    struct move_signs s = {.has_content = own.equal > 0,
+    const bool has_content =
+        own.equal > 0 &&
+        (!n->is_directory || examine_old_path(n, h) != OLD_HAS_ENTRY ||
+         has_unpublished_file(n, private_entry_sample(h)));
+    struct move_signs s = {.has_content = has_content,
                            .has_neighbours = has_neighbours(n, h->record),
                            .is_new = n->has_new_parent,
-                           .has_vanished = has_vanished(n, h, own.equal > 0)};
+                           .has_vanished = has_vanished(n, h, has_content)};
 
     h->is_found |= own.same_inode > 0;
     if (s.has_content && !s.has_neighbours && has_left_wildcard(n, h, &own)) {

@@ -63,6 +63,24 @@ static void store_departed(const struct record_update *u,
     private_record_store(u->r->batch, u->all, record, record);
 }
 
+/* Whether the walk has met the very files that lay beside the entries. */
+static bool has_met_neighbours(const struct rules *r,
+                               const struct private_record *record)
+{
+    const struct rules_directory *d;
+    struct sample_match n = {0};
+    size_t cursor = 0;
+
+    while (2 * n.same_inode <= n.all &&
+           (d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        if (directories_is_new(r, d)) {
+            n = sample_compare(d->absolute,
+                               sample_unpack(&record->neighbours.files));
+        }
+    }
+    return 2 * n.same_inode > n.all;
+}
+
 /* Keep the samples of what is gone from `dir`, since it or a copy may turn up.
  * A file that leaves a wildcard or a served directory by itself is forgotten.
  */
@@ -78,7 +96,6 @@ static void note_departures(const struct record_update *u, int dir,
     departed->has_departed = true;
     if (has_directory_left) {
         private_record_copy_samples(departed, old);
-        has_sample = buf_length(&old->neighbours.files) > 0;
     } else { /* no folder needs to seek it elsewhere */
         departed->sought_levels = UINT_MAX;
     }
@@ -94,7 +111,12 @@ static void note_departures(const struct record_update *u, int dir,
             (void)private_record_add(departed, h);
         }
     }
-    if (has_sample) {
+    /* Entries that are missing from their renamed directory were deleted. */
+    if (has_directory_left && map_count(departed->entries) > 0 &&
+        has_met_neighbours(u->r, old)) {
+        buf_clear(&departed->neighbours.files);
+    }
+    if (has_sample || buf_length(&departed->neighbours.files) > 0) {
         store_departed(u, departed);
     }
     private_record_free(departed);
