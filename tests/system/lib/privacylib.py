@@ -42,6 +42,7 @@ class Entry:
     lines: list[str] = field(default_factory=list)
     has_ignore_file: bool = False
     patterns: list['Pattern'] = field(default_factory=list)  # also those that an update removed
+    inherited: list['Pattern'] = field(default_factory=list)  # of the directory that had its path
     # A hold lasts until one of its reasons ends. It has several if a .p2pignore was copied.
     holds: list[tuple[Reason, ...]] = field(default_factory=list)
     suspicions: set[Reason] = field(default_factory=set)
@@ -81,8 +82,8 @@ class Entry:
 
     def matching_patterns(self) -> list['Pattern']:
         return [pattern for owner in self.upward()[1:] for pattern in owner.patterns
-                if pattern.matches_name(self) and not pattern.has_ended
-                and pattern.matches(self.path_from(owner))]
+                if not pattern.has_ended and pattern.covers(self, owner)
+                and not any(line.covers(self, owner) for line in pattern.exceptions)]
 
     def own_reasons(self) -> list[Reason]:
         """Why this very entry is private, whatever its parents are."""
@@ -132,6 +133,7 @@ class Pattern(Reason):
         self.last_home: Optional[str] = None  # where it was last written, if it has stayed there
         self.original: Optional[Reason] = None  # if its .p2pignore is a copy
         self.was_replaced = False  # an update has removed it, so only a ! line ends it
+        self.exceptions: list[Pattern] = []  # the ! lines that have followed it since it arrived
 
     def matches_name(self, entry: Entry) -> bool:
         if self.line.endswith('/') and not entry.is_directory:
@@ -146,6 +148,9 @@ class Pattern(Reason):
         if self.is_anchored:
             return parents == self.parents
         return not self.parents or parents[-len(self.parents):] == self.parents
+
+    def covers(self, entry: Entry, owner: Entry) -> bool:
+        return self.matches_name(entry) and self.matches(entry.path_from(owner))
 
     def is_written(self) -> bool:
         return self.owner.has_ignore_file and self.line in self.owner.lines
@@ -197,18 +202,33 @@ def scan(root: Entry) -> Scan:
             for entry in visible(root)}
 
 
+def inherit_lines(pattern: Pattern, opened: set[Entry]) -> None:
+    """A directory that has taken the path of another one since the last scan looks as if it had
+    lost that one's .p2pignore, so it keeps the lines until it gets a file of its own."""
+    for heir in opened:
+        if heir is not pattern.owner and heir.path() == pattern.last_home and pattern.may_apply:
+            heir.inherited.append(Pattern(pattern.line, heir))
+
+
 def remember_matches(root: Entry, patterns: list[Pattern], opens_hidden: bool) -> None:
     """Applies what the program learns from a scan of the whole folder. It learns nothing about the
     entries or the .p2pignore of a directory that it does not open."""
     opened = {entry for entry in visible(root) if entry.is_opened(opens_hidden)}
     seen = {entry for entry in visible(root) if entry.parent in opened}
     for pattern in patterns:
+        inherit_lines(pattern, opened)
         home = pattern.owner.path()
         if pattern.owner in opened:
             pattern.homes.add(home)
             if pattern.has_ended and pattern.owner.has_ignore_file:
                 pattern.may_apply = False
         pattern.last_home = home if pattern.owner in opened and pattern.is_certain() else None
+    for heir in opened:
+        for pattern in heir.inherited:
+            pattern.may_apply &= not heir.has_ignore_file
+            for entry in list(heir.walk())[1:]:
+                if pattern.covers(entry, heir):
+                    entry.doubts.add(pattern)
     for entry in root.walk():
         entry.doubts.update(reason for hold in entry.holds for reason in hold if reason.has_ended)
         matching = entry.matching_patterns()
@@ -238,6 +258,21 @@ def suspect_namesakes(before: Scan, now: Scan, has_top_moved: bool = False) -> N
             is_new_namesake = entry.name == last.name and has_moved(entry)
             if is_new_namesake and (has_vanished or entry.parent is last.parent):
                 entry.suspicions |= reasons
+
+
+def suspect_returned(before: Scan, now: Scan) -> None:
+    """A directory that comes from outside with the name and the neighbours of a private entry looks
+    like a copy of its parent, even if it was copied before the entry became private."""
+    def neighbours(entry: Entry, seen: Scan) -> set[tuple[str, bytes]]:
+        start = seen[entry].path.removesuffix(seen[entry].name)
+        return {(other.path.removeprefix(start), other.content) for one, other in seen.items()
+                if other.path.startswith(start) and not one.is_directory}
+
+    for entry, seen in now.items():
+        if seen.parent and seen.parent not in before:
+            for private, last in before.items():
+                if last.name == seen.name and neighbours(private, before) & neighbours(entry, now):
+                    entry.suspicions |= last.reasons - {SECRET}
 
 
 def suspect_unseen(before: Scan, now: Scan, root: Entry) -> None:

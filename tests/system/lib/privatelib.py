@@ -12,7 +12,8 @@ from pathlib import Path
 from typing import Callable, TypeVar
 
 from privacylib import (SECRET_DIRECTORIES, SECRET_FILES, UNPUBLISHED, Entry, Pattern, Reason, Scan,
-                        remember_matches, scan, suspect_namesakes, suspect_unseen)
+                        remember_matches, scan, suspect_namesakes, suspect_returned,
+                        suspect_unseen)
 
 IGNORE = '.p2pignore'
 OUTPUT = 'out'  # begins the name of a directory whose entries are all ignored
@@ -159,6 +160,7 @@ class Folder:
         """The program has seen the folder as it is now, or will before the next change."""
         remember_matches(self.root, self.patterns, self.opens_hidden)
         suspect_namesakes(self.last_scan, scan(self.root), has_top_moved)
+        suspect_returned(self.last_scan, scan(self.root))
         suspect_unseen(self.last_scan, scan(self.root), self.root)
         self.last_scan = scan(self.root)
         self.scanned_content.update({entry: entry.content for entry in self.root.files()
@@ -177,14 +179,18 @@ class Folder:
         owner.has_ignore_file = path.exists()
         for pattern in owner.patterns:
             pattern.was_replaced |= pattern.line not in owner.lines
+            if pattern.line in owner.lines:
+                pattern.exceptions = [one for one in pattern.exceptions
+                                      if '!' + one.line in owner.lines]
         known = [pattern.line for pattern in owner.patterns if not pattern.has_ended]
-        for line in owner.lines:
+        for number, line in enumerate(owner.lines):
             if line not in known and not line.startswith(('!', '#')):
-                self.add_pattern(owner, line)
+                self.add_pattern(owner, line).exceptions = [
+                    Pattern(later[1:], owner) for later in owner.lines[number:] if later[0] == '!']
 
     def read_back(self, directory: Entry) -> list[Entry]:
         """Takes over what an update or a revert has done, and returns the files that it has added.
-        It ends nothing's privacy, and the ! lines that it brings include nothing."""
+        It ends nothing's privacy, and the ! lines that it brings include nothing private."""
         self.read_lines(directory)
         found = {path.name: path for path in self.path(directory).iterdir()
                  if not path.name.startswith((IGNORE, THEIRS, '.p2ptui', '.fuse_hidden'))}
@@ -300,10 +306,11 @@ class RandomFolder(Folder):
                      has_ignore_file=source.has_ignore_file, suspicions={*source.suspicions},
                      doubts=source.doubts | source.exemptions, exemptions={*source.exemptions})
         parent.children.append(copy)
+        copy.inherited = [Pattern(one.line, copy) for one in source.inherited if one.may_apply]
         for pattern in source.patterns:
             twin = copied[pattern] = self.add_pattern(copy, pattern.line)
             twin.original, twin.has_ended = pattern, pattern.has_ended
-            twin.was_replaced = pattern.was_replaced
+            twin.was_replaced, twin.exceptions = pattern.was_replaced, pattern.exceptions
         written = [pattern for pattern in copy.matching_patterns() if pattern.is_written()]
         for hold in source.holds:
             twins = [copied[reason] for reason in hold if reason in copied]

@@ -209,7 +209,10 @@ class Play:
             self.counts[self.action.__name__] += 1
         if self.action not in (self.revert, self.share_moved):
             self.publish_main()
+        earlier = self.folder.last_scan
         self.folder.note_scan()
+        if self.action == self.revert and self.main.mode == 'share':
+            self.folder.last_scan = earlier  # only the next `share` sees the restored files
 
     def publish_main(self) -> None:
         if self.main.mode == 'share' or self.must_share:
@@ -383,9 +386,6 @@ class Play:
 
     def update_from_laptop(self) -> None:
         folder, laptop = self.folder, self.people.laptop
-        # A watch takes no new hidden file, and a second .p2pignore would conflict with hers.
-        is_published = (self.copy_of(self.main) / IGNORE).exists()
-        self.must_share |= folder.root.has_ignore_file and not is_published
         self.publish_main()
         top = Path(laptop.home, '%s-%d' % (self.group, next(folder.numbers)), 'album')
         top.parent.mkdir()
