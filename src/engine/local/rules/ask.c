@@ -17,10 +17,10 @@
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
-#include "engine/local/rules/moved_evidence.h"
 #include "engine/local/rules/outers.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
+#include "engine/local/rules/published_content.h"
 #include "engine/local/rules/replaced_lines.h"
 #include "engine/local/rules/rows.h"
 #include "engine/local/rules/secrets.h"
@@ -30,6 +30,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
+#include "wire/manifest.h"
 
 static bool is_required(const struct rules *r, const char *path)
 {
@@ -84,7 +85,7 @@ static void match_moved(struct rules *r, const char *path, bool is_directory,
                         struct rules_match *m)
 {
     if (m->is_moved && m->is_suspect && !is_directory) {
-        m->is_moved = !moved_evidence_is_published(r, path);
+        m->is_moved = !published_content_has(r, path);
     }
     if (is_private(m)) {
         moved_trace(r, path, is_directory);
@@ -233,15 +234,24 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
     return rules_judge(f);
 }
 
+/* Whether a move can exempt an entry that a walk has left out. */
+static bool may_pass_if_moved(const struct rules *r, const char *path)
+{
+    const struct rules_directory *d = map_get_text(r->directories, path);
+
+    return r->has_replaced ||
+           (d != NULL ? d->match.is_secret : secrets_match(r, path, false));
+}
+
 bool rules_need_previous(const struct rules *r)
 {
-    bool needs = r->needs_previous || secrets_need_previous(r);
+    bool needs = r->needs_previous;
     size_t cursor = 0;
     char *path = NULL;
 
     while (!needs && rules_rows_next(r->doubts, &cursor, &path) != NULL) {
         needs = state_is_published(r, path) ||
-                (r->has_replaced && state_has_moved(r, path));
+                (may_pass_if_moved(r, path) && state_has_moved(r, path));
     }
     free(path);
     return needs;
@@ -282,6 +292,15 @@ static void examine_unpublished(struct rules *r, const struct treewalk_entry *x,
     }
 }
 
+/* The items of a served directory are single files, known only by content. */
+static bool has_moved(const struct rules *r, const char *path)
+{
+    uint8_t root[MANIFEST_HASH];
+
+    return r->setup.served != NULL ? published_content_has_moved(r, path, root)
+                                   : state_has_moved(r, path);
+}
+
 enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 {
     const bool is_directory = S_ISDIR(x->status.st_mode);
@@ -297,7 +316,8 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
                               x->name, HASH_TOUCHED) != OWNER_USER;
     cause = decide(r, x->path, &f);
-    if (cause == LEFTOUT_SECRET && secrets_has_moved(r, x->path)) {
+    /* Leaving out a published secret that has moved would withdraw it. */
+    if (cause == LEFTOUT_SECRET && has_moved(r, x->path)) {
         findings_add(r, x->path, LEFTOUT_STILL_PUBLISHED, &m);
         return LEFTOUT_NONE;
     }

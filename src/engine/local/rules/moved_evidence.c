@@ -6,7 +6,6 @@
 
 #include "engine/local/rules/moved_evidence.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -15,12 +14,11 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/plain.h"
+#include "engine/local/rules/published_content.h"
 #include "engine/local/rules/state.h"
-#include "engine/local/store/leaves.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "wire/manifest.h"
 
 /* With so many, listing a directory is quicker than looking for their files. */
 enum { MANY_NAMESAKES = 8 };
@@ -252,41 +250,6 @@ static enum resemblance compare_public(const struct move_candidate *n,
                : RESEMBLES_PUBLIC;
 }
 
-/* ---- Published content --------------------------------------------------- */
-
-/* Returns the set of the roots and the sizes of the previous version's files.
- */
-static const struct map *index_previous(struct rules *r)
-{
-    const struct manifest *m = r->setup.previous;
-
-    if (r->published_roots == NULL) {
-        r->published_roots = map_new();
-        for (size_t i = 0; i < m->file_count; i++) {
-            const struct manifest_file *f = &m->files[i];
-
-            (void)map_put(r->published_roots, f->root, sizeof f->root, r);
-            (void)map_put(r->published_roots, &f->size, sizeof f->size, r);
-        }
-    }
-    return r->published_roots;
-}
-
-bool moved_evidence_is_published(struct rules *r, const char *path)
-{
-    struct stat status;
-    const int fd = beneath_open_file(r->fd, path, O_RDONLY, &status);
-    const uint64_t size = fd >= 0 ? (uint64_t)status.st_size : 0;
-    uint8_t root[MANIFEST_HASH];
-    const bool is = size > 0 && r->setup.previous != NULL &&
-                    map_get(index_previous(r), &size, sizeof size) != NULL &&
-                    leaves_hash_file(fd, size, root) &&
-                    map_get(index_previous(r), root, sizeof root) != NULL;
-
-    fd_close(fd);
-    return is;
-}
-
 /* Whether `h` was ignored only after it had been published, and has moved. Its
  * content is public then, but its later changes must stay private. */
 static bool was_spared(const struct move_candidate *n, struct private_entry *h)
@@ -366,8 +329,7 @@ static bool is_public(const struct move_candidate *n,
         h = h->next_public;
     }
     return h != NULL || rank == IS_PUBLIC ||
-           (!was_spared(n, closest) &&
-            moved_evidence_is_published(n->r, n->path));
+           (!was_spared(n, closest) && published_content_has(n->r, n->path));
 }
 
 /* `own` is the entry that is recorded at the namesake's path, or NULL. */

@@ -16,8 +16,4 @@ struct private_entry *moved_evidence_find(struct rules *r,
                                           const char *path, bool is_directory,
                                           bool *is_suspect);
 
-/* Whether `path` is a file whose content the previous version has, under any
- * name. */
-bool moved_evidence_is_published(struct rules *r, const char *path);
-
 #endif /* P2P_ENGINE_RULES_MOVED_EVIDENCE_H */

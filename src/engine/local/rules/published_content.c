@@ -78,18 +78,58 @@ static bool has_left_served(const struct rules *r, uint64_t size,
     return has;
 }
 
-bool published_content_has_moved(const struct rules *r, const char *path,
-                                 uint8_t root[32])
+/* Returns the file's size, or 0 if it was not hashed. Unless `sizes` is NULL,
+ * only a file with a size in that set is read. */
+static uint64_t hash_file(const struct rules *r, const char *path,
+                          const struct map *sizes, uint8_t root[MANIFEST_HASH])
 {
     struct stat status;
     const int fd = beneath_open_file(r->fd, path, O_RDONLY, &status);
     const uint64_t size = fd >= 0 ? (uint64_t)status.st_size : 0;
-    const bool is_read = size > 0 && leaves_hash_file(fd, size, root);
+    const bool is_wanted =
+        size > 0 &&
+        (sizes == NULL || map_get(sizes, &size, sizeof size) != NULL);
+    const bool is_hashed = is_wanted && leaves_hash_file(fd, size, root);
 
     fd_close(fd);
-    if (!is_read) {
+    return is_hashed ? size : 0;
+}
+
+bool published_content_has_moved(const struct rules *r, const char *path,
+                                 uint8_t root[32])
+{
+    const uint64_t size = hash_file(r, path, NULL, root);
+
+    if (size == 0) {
         return false;
     }
     return r->setup.served != NULL ? has_left_served(r, size, root)
                                    : has_left_folder(r, size, root);
+}
+
+/* Returns the set of the roots and the sizes of the previous version's files.
+ */
+static const struct map *index_previous(struct rules *r)
+{
+    const struct manifest *m = r->setup.previous;
+
+    if (r->published_roots == NULL) {
+        r->published_roots = map_new();
+        for (size_t i = 0; i < m->file_count; i++) {
+            const struct manifest_file *f = &m->files[i];
+
+            (void)map_put(r->published_roots, f->root, sizeof f->root, r);
+            (void)map_put(r->published_roots, &f->size, sizeof f->size, r);
+        }
+    }
+    return r->published_roots;
+}
+
+bool published_content_has(struct rules *r, const char *path)
+{
+    uint8_t root[MANIFEST_HASH];
+
+    return r->setup.previous != NULL &&
+           hash_file(r, path, index_previous(r), root) > 0 &&
+           map_get(index_previous(r), root, sizeof root) != NULL;
 }

@@ -8,6 +8,9 @@
 
 bool published_content_is_empty(const struct rules *r, const char *path);
 
+/* Whether the previous version has the file's content, under any name. */
+bool published_content_has(struct rules *r, const char *path);
+
 /* Whether the file has the content of a published one that has left its path.
  * If so, `root` is its Merkle root. */
 bool published_content_has_moved(const struct rules *r, const char *path,

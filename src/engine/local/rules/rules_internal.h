@@ -112,13 +112,12 @@ struct rules {
     size_t nested_bytes;
     struct rules_rows keys; /* key_files.c */
     bool has_checked_keys;
-    struct map *secrets; /* set of those that a provisional walk has left out */
     struct map *nested, *nested_names; /* lastnested.c; loaded on demand */
     struct map *new_files;             /* the same; path -> absolute path */
     struct rules_rows old;             /* oldlines.c */
     struct private_records *records;   /* see moved_records() */
     struct map *other_owners;    /* directory outside the folder -> its rules */
-    struct map *published_roots; /* moved_evidence.c; built on demand */
+    struct map *published_roots; /* published_content.c; built on demand */
     struct buf public_paths;     /* packed; those that no pattern holds back */
     struct map *new_owners;      /* moved_pattern.c; built on demand */
     struct profiledb_batch *batch; /* while rules_store_patterns() runs */

@@ -40,7 +40,6 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     }
     r->findings = map_new();
     r->doubts = map_new();
-    r->secrets = map_new();
     r->other_owners = map_new();
     buf_init(&r->public_paths, PACK_MAX);
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
@@ -109,7 +108,6 @@ void rules_free(struct rules *r)
     rules_rows_close(&r->old);
     lastnested_close(r);
     directories_close(r);
-    map_free(r->secrets, NULL);
     map_free(r->doubts, NULL);
     map_free(r->findings, free);
     fd_close(r->fd);

@@ -11,13 +11,9 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-#include "engine/local/rules/published_content.h"
-#include "engine/local/rules/rows.h"
 #include "engine/local/rules/state.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
-#include "wire/manifest.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 
@@ -165,30 +161,4 @@ bool secrets_match(const struct rules *r, const char *path, bool is_directory)
     }
     return is_secret_at(path, slash != NULL ? slash + 1 : path) ||
            (is_directory && is_browser_profile(r, path));
-}
-
-bool secrets_has_moved(struct rules *r, const char *path)
-{
-    uint8_t root[MANIFEST_HASH];
-
-    if (r->setup.is_provisional) {
-        (void)map_put_text(r->secrets, path, r);
-    }
-    if (r->setup.served != NULL) { /* its items have no directories */
-        return published_content_has_moved(r, path, root);
-    }
-    return state_has_moved(r, path);
-}
-
-bool secrets_need_previous(const struct rules *r)
-{
-    bool needs = false;
-    size_t cursor = 0;
-    char *path = NULL;
-
-    while (!needs && rules_rows_next(r->secrets, &cursor, &path) != NULL) {
-        needs = state_has_moved(r, path);
-    }
-    free(path);
-    return needs;
 }

@@ -11,10 +11,4 @@ bool secrets_is_home(int fd);
 /* Whether this very entry is a secret, whatever its directory is. */
 bool secrets_match(const struct rules *r, const char *path, bool is_directory);
 
-/* Whether a secret was published in a directory that has since been renamed.
- * Leaving it out would withdraw it. */
-bool secrets_has_moved(struct rules *r, const char *path);
-/* After a provisional walk: whether that holds for one that it has left out. */
-bool secrets_need_previous(const struct rules *r);
-
 #endif /* P2P_ENGINE_RULES_SECRETS_H */
