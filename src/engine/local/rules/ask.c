@@ -17,7 +17,6 @@
 #include "engine/local/rules/key_files.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
-#include "engine/local/rules/outers.h"
 #include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
 #include "engine/local/rules/published_content.h"
@@ -119,7 +118,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     if (r->outers != NULL && own.ignored == PRIVACY_NONE && !own.is_included) {
         const struct rules_match inner = own;
 
-        own = outers_match(r, path, is_directory);
+        own = lines_match_outers(r, path, is_directory);
         own.is_traversed = inner.is_traversed ||
                            (own.is_traversed && !state_is_published(r, path));
         own.replaced = inner.replaced != NULL ? inner.replaced : own.replaced;

@@ -165,17 +165,14 @@ static void recall_nested(struct rules *r, struct rules_directory *d)
         d->is_remembered = last != NULL;
     } else if (d->problem == NULL) {
         struct err e = {0};
-        char *path = mem_join(r->top, d->path);
 
-        (void)lastignore_refuse(path, &e);
+        (void)lastignore_refuse(d->absolute, &e);
         d->problem = mem_strdup(e.text);
-        free(path);
     }
     free(last);
 }
 
-static void read_nested(struct rules *r, struct rules_directory *d,
-                        const char *directory)
+static void read_nested(struct rules *r, struct rules_directory *d)
 {
     char *inside = mem_join(d->path, IGNORE_FILE);
     char *path = mem_join(r->top, inside);
@@ -184,7 +181,7 @@ static void read_nested(struct rules *r, struct rules_directory *d,
     struct err e = {0};
     const int rv = may_read && may_exist(r, inside)
                        ? ignorefile_read(path, &d->text, &e)
-                       : misnamed_check(directory, &e);
+                       : misnamed_check(d->absolute, &e);
 
     if (rv < 0) {
         d->problem = mem_strdup(e.text);
@@ -196,11 +193,9 @@ static void read_nested(struct rules *r, struct rules_directory *d,
 
 static void load_nested(struct rules *r, struct rules_directory *d)
 {
-    char *directory = mem_join(r->top, d->path);
-
     /* Most directories have no such file, and their listing alone shows it. */
-    if (!misnamed_finds_no_spelling(directory)) {
-        read_nested(r, d, directory);
+    if (!misnamed_finds_no_spelling(d->absolute)) {
+        read_nested(r, d);
     }
     if (r->nested_bytes > IGNORE_FILES_TOTAL_MAX && r->err.code != P2P_EIO) {
         (void)err_set(&r->err, P2P_ETOOBIG,
@@ -211,9 +206,8 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     if (d->text == NULL) {
         recall_nested(r, d);
     } else {
-        ignorefile_complete(d, lastnested_text_at(r, directory));
+        ignorefile_complete(d, lastnested_text_at(r, d->absolute));
     }
-    free(directory);
 }
 
 /* A directory that was moved or copied takes its replaced lines along. */
