@@ -42,6 +42,7 @@
 #include "engine/push.h"
 #include "engine/sync/follow/follow_end.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/get/first_item.h"
 #include "engine/sync/get/once_result.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
@@ -295,6 +296,7 @@ static void on_group(struct core *c, struct group *g)
     groupescrow_sync(g);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
+    first_item_refresh(c, group_name(g));
     pre01_groups_carry(c, g);
     upkeep_look(c->upkeep, group_name(g));
     follows_wake(c);
@@ -306,6 +308,7 @@ static void on_files(struct core *c)
 {
     webcover_review_soon(c);
     fetches_check_versions(c);
+    first_item_check(c);
     if (lan_stands_in(c->lan)) {
         grouplist_show(c->lists);
     }

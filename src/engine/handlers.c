@@ -45,7 +45,7 @@
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/groupfinder.h"
 #include "engine/operands.h"
-#include "engine/sync/get/downloadcmd.h"
+#include "engine/sync/get/first_item.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/get/follow_command.h"
 #include "engine/sync/local_copies/local_copies.h"
@@ -191,7 +191,7 @@ static const struct command_row {
     [COMMAND_REVERT] = {versioncmd_run, NEEDS_ITEM | TASK_VERSION,
                         TRAIT_MAIN_ONLY | TRAIT_DOWNLOADS},
     [COMMAND_LOST_FOLDERS] = {versionlost_run, NEEDS_ASKER},
-    [COMMAND_DOWNLOAD_FILE] = {downloadcmd_run, NEEDS_LOGIN,
+    [COMMAND_DOWNLOAD_FILE] = {first_item_get, NEEDS_LOGIN,
                                TRAIT_VERSIONS | TRAIT_AWAITS_DISK |
                                    TRAIT_DOWNLOADS},
     [COMMAND_CONTENTS] = {lookcmd_run, NEEDS_ITEM,

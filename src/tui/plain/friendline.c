@@ -10,6 +10,7 @@
 #include "msgq/event.h"
 #include "msgq/status.h"
 #include "util/mem.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 struct event *friendline_ask(const struct friendline *f, enum command_kind kind,
@@ -77,10 +78,9 @@ static bool is_in_other_group(const struct friendline *f, const char *group,
 }
 
 /* The group is named only if the item's name alone would be ambiguous. */
-char *friendline_get(const struct friendline *f, const char *group,
-                     const char *name, const char *hash)
+static char *get_line(const struct friendline *f, const char *group,
+                      const char *item)
 {
-    char *item = full_item_name(f, group, name, hash);
     char *where = is_in_other_group(f, group, item) ? full_group_name(f, group)
                                                     : mem_strdup("");
     char *line =
@@ -88,7 +88,31 @@ char *friendline_get(const struct friendline *f, const char *group,
                        where, item, NULL);
 
     free(where);
+    return line;
+}
+
+char *friendline_get(const struct friendline *f, const char *group,
+                     const char *name, const char *hash)
+{
+    char *item = full_item_name(f, group, name, hash);
+    char *line = get_line(f, group, item);
+
     free(item);
+    return line;
+}
+
+char *friendline_get_first(const struct friendline *f, const char *group,
+                           const char *author, const char *name)
+{
+    struct event *e = friendline_ask(f, COMMAND_LIST_FILES, group);
+    char *portable = name_escape_name(name);
+    char *item = mem_printf("%s/%s", author, portable);
+    char *line =
+        e->code == 0 && e->rows.count == 0 ? get_line(f, group, item) : NULL;
+
+    free(item);
+    free(portable);
+    event_free(e);
     return line;
 }
 

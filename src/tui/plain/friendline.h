@@ -29,6 +29,11 @@ struct event *friendline_ask(const struct friendline *f, enum command_kind kind,
 char *friendline_get(const struct friendline *f, const char *group,
                      const char *name, const char *hash);
 
+/* The same for an item of `author` that is still being hashed. Returns NULL if
+ * the group has items, since `get` waits only for a group's first one. */
+char *friendline_get_first(const struct friendline *f, const char *group,
+                           const char *author, const char *name);
+
 /* The command that downloads all items of the group. */
 char *friendline_get_all(const struct friendline *f, const char *group);
 

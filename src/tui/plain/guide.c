@@ -48,6 +48,10 @@ struct guide_talk {
     bool hosts;          /* it has started the tracker on this computer */
     bool agrees_to_dht;  /* the question has named it */
     bool takes_defaults; /* only what has none is asked */
+    /* The group to invite to as soon as hashing begins. NULL for several paths,
+     * since the friend's command would not wait for all of them. */
+    char *early_group;
+    bool has_invited;
     struct guidesay_items shared;
     struct map *hashes; /* a set: of the shared items; or NULL */
 };
@@ -526,6 +530,96 @@ static bool create(struct guide_talk *t, char **group)
     return t->last->code == 0;
 }
 
+/* What the friend runs after joining. */
+static char *next_command(const struct guide_talk *t, const char *group)
+{
+    const struct friendline engine = {t->guide->call, t->guide->arg};
+
+    if (t->shared.count == 0) {
+        return mem_strdup("ls");
+    }
+    return t->shared.count == 1
+               ? friendline_get(&engine, group, t->shared.first, t->shared.hash)
+               : friendline_get_all(&engine, group);
+}
+
+static enum guidesay_dht dht_consent(const struct guide_talk *t)
+{
+    if (!t->hosts) {
+        return GUIDESAY_DHT_KNOWN;
+    }
+    return t->agrees_to_dht ? GUIDESAY_DHT_ASKED : GUIDESAY_DHT_UNTOLD;
+}
+
+/* `get` is the friend's next command; NULL: the one for what has been shared.
+ */
+static bool invite(struct guide_talk *t, const struct command *c,
+                   const char *get)
+{
+    struct rows made;
+    const char *advice;
+    char *next;
+
+    if (!call(t, c)) {
+        return false;
+    }
+    rows_copy(&made, &t->last->rows);
+    advice = rows_value(&made, "advice");
+    next =
+        get != NULL ? mem_strdup(get) : next_command(t, field(&made, "group"));
+    guidesay_invitation(
+        &made, next,
+        advice != NULL && CALL(t, COMMAND_HOST) &&
+            text_equal(advice, rows_value(&t->last->rows, "advice")),
+        dht_consent(t));
+    if (c->with_code) {
+        char *code = plainout_code(field(&made, "line"), true);
+
+        fd_write_all(1, code, strlen(code));
+        free(code);
+    }
+    free(next);
+    rows_close(&made);
+    return true;
+}
+
+static void invite_early(void *talk, const char *name)
+{
+    struct guide_talk *t = talk;
+    const struct friendline engine = {t->guide->call, t->guide->arg};
+    const struct command c = {COMMAND_INVITE, .group = t->early_group};
+    char *get =
+        c.group != NULL
+            ? friendline_get_first(&engine, c.group,
+                                   t->me != NULL ? t->me : t->user, name)
+            : NULL;
+
+    t->has_invited = get != NULL && invite(t, &c, get);
+    free(get);
+}
+
+static bool end_sharing(struct guide_talk *t, char *group)
+{
+    const bool has_invited =
+        t->has_invited ||
+        invite(t, &(struct command){COMMAND_INVITE, .group = group}, NULL);
+
+    if (t->shared.count > 0) {
+        guidesay_shared(&t->shared);
+    }
+    return has_invited;
+}
+
+static bool call_share(struct guide_talk *t, const struct command *c)
+{
+    struct event *answer =
+        t->guide->share(t->guide->arg, command_copy(c), invite_early, t);
+
+    event_free(t->last);
+    t->last = answer;
+    return answer->code == 0;
+}
+
 /* An item counts once, however often its path was named. */
 static void count_shared(struct guide_talk *t, const struct row_transfer *item,
                          bool is_watched)
@@ -577,10 +671,10 @@ static bool share(struct guide_talk *t, struct command c)
     bool is_whole, has_row;
 
     c.options |= newcomer_share_options(c.path);
-    is_whole = call(t, &c);
+    is_whole = call_share(t, &c);
     if (agrees_to_private(t)) {
         c.options |= COMMAND_OPTION_FORCE;
-        is_whole = call(t, &c);
+        is_whole = call_share(t, &c);
     }
     if (rows_value(&t->last->rows, "private") != NULL) {
         return false; /* its text names the path already */
@@ -602,58 +696,6 @@ static bool share(struct guide_talk *t, struct command c)
                      command_has(&c, COMMAND_OPTION_WATCH));
     }
     return is_whole;
-}
-
-/* What the friend runs after joining. */
-static char *next_command(const struct guide_talk *t, const char *group)
-{
-    const struct friendline engine = {t->guide->call, t->guide->arg};
-
-    if (t->shared.count == 0) {
-        return mem_strdup("ls");
-    }
-    return t->shared.count == 1
-               ? friendline_get(&engine, group, t->shared.first, t->shared.hash)
-               : friendline_get_all(&engine, group);
-}
-
-static enum guidesay_dht dht_consent(const struct guide_talk *t)
-{
-    if (!t->hosts) {
-        return GUIDESAY_DHT_KNOWN;
-    }
-    return t->agrees_to_dht ? GUIDESAY_DHT_ASKED : GUIDESAY_DHT_UNTOLD;
-}
-
-static bool invite(struct guide_talk *t, const struct command *c)
-{
-    struct rows made;
-    const char *advice;
-    char *next;
-
-    if (t->shared.count > 0) {
-        guidesay_shared(&t->shared);
-    }
-    if (!call(t, c)) {
-        return false;
-    }
-    rows_copy(&made, &t->last->rows);
-    advice = rows_value(&made, "advice");
-    next = next_command(t, field(&made, "group"));
-    guidesay_invitation(
-        &made, next,
-        advice != NULL && CALL(t, COMMAND_HOST) &&
-            text_equal(advice, rows_value(&t->last->rows, "advice")),
-        dht_consent(t));
-    if (c->with_code) {
-        char *code = plainout_code(field(&made, "line"), true);
-
-        fd_write_all(1, code, strlen(code));
-        free(code);
-    }
-    free(next);
-    rows_close(&made);
-    return true;
 }
 
 /* A mistyped path must not cost an account. */
@@ -693,11 +735,11 @@ static bool start(struct guide_talk *t)
                    ask_path(t, &c.path) && ask_account(t) && meet(t) &&
                    create(t, &c.group);
 
+    t->early_group = c.group;
     if (is_done && c.path != NULL && !share(t, c)) {
         say_failure(t);
     }
-    is_done = is_done &&
-              invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
+    is_done = is_done && end_sharing(t, c.group);
     free(c.group);
     free(c.path);
     return is_done;
@@ -766,6 +808,7 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
         is_done = can_read(t, path_at(line, i));
     }
     is_done = is_done && found_group(t, line, &c.group);
+    t->early_group = line->path_count == 0 ? c.group : NULL;
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
         c.path = path_at(line, i);
         if (share(t, c)) {
@@ -780,8 +823,7 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
             say_failure(t);
         }
     }
-    is_done = is_done &&
-              invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
+    is_done = is_done && (t->shared.count == 0 || end_sharing(t, c.group));
     if (!is_done && reply->code != 0) {
         say(reply->text);
     }
@@ -876,7 +918,7 @@ struct event *guide_invite(const struct guide *g, const struct command *c)
 {
     struct guide_talk t = {.guide = g};
 
-    if (invite(&t, c)) {
+    if (invite(&t, c, NULL)) {
         event_free(t.last);
         t.last = event_new(EVENT_REPLY);
     }

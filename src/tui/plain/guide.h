@@ -11,6 +11,9 @@ struct command;
 struct event;
 struct lineparse;
 
+/* `name` is that of the item. */
+typedef void guide_hashing_cb(void *talk, const char *name);
+
 struct guide {
     /* Takes `c`, and returns its answer; P2P_ECANCELED when p2ptui ends. */
     struct event *(*call)(void *arg, struct command *c);
@@ -21,6 +24,10 @@ struct guide {
     bool is_terminal;
     const char *password; /* from the environment or a file; or NULL */
     bool may_use_dht;     /* so a first share asks for net.dht = always */
+    /* Like `call`, for a share. If that is still running when hashing begins,
+     * `cb` is called, and may use `call`. */
+    struct event *(*share)(void *arg, struct command *c, guide_hashing_cb *cb,
+                           void *talk);
 };
 
 /* Is it a pasted invitation, or one of the words start, login and demo? */

@@ -87,7 +87,8 @@ static void run_guide(struct plain *p, const char *line)
                       p,
                       p->setup->first_dir,
                       p->input_is_tty,
-                      .password = p->askpass.given};
+                      .password = p->askpass.given,
+                      .share = plainloop_call_share};
     char *whole = NULL;
     struct event *failure;
 
@@ -164,7 +165,8 @@ static void guide_subcommand(struct plain *p, const struct subcommand *s)
                       true,
                       p->askpass.given,
                       .may_use_dht =
-                          newcomer_may_use_dht(&p->setup->options->settings)};
+                          newcomer_may_use_dht(&p->setup->options->settings),
+                      .share = plainloop_call_share};
     struct event *e;
 
     p->is_guided = true;

@@ -32,6 +32,13 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+/* A share of the guide, which sends other commands while it runs. */
+struct plain_share {
+    uint64_t request;
+    char *name; /* of the item, once hashing has begun */
+    struct event *answer;
+};
+
 /* ---- Output ------------------------------------------------------------ */
 
 /* Takes the text. */
@@ -677,6 +684,16 @@ static void on_event(struct plain *p, struct event *e)
         timelimit_explain(e->request == p->waiting ? &p->limit : NULL, p->sent,
                           p->runs_on, e);
     }
+    if (p->share != NULL && e->request == p->share->request) {
+        if (e->kind == EVENT_REPLY) {
+            p->waiting = p->waiting == e->request ? 0 : p->waiting;
+            p->share->answer = e;
+            return;
+        }
+        if (e->kind == EVENT_PROGRESS && p->share->name == NULL) {
+            p->share->name = mem_strdup(e->name);
+        }
+    }
     if (e->kind == EVENT_REPLY && e->request == p->begun) {
         p->begun = 0;
         print_event(p, "download_file", e);
@@ -728,11 +745,11 @@ static void take_events(struct plain *p)
 
 /* ---- Signals and input -------------------------------------------------- */
 
-static void give_up_command(struct plain *p)
+static void give_up_command(struct plain *p, uint64_t request)
 {
     struct command *c = command_new(COMMAND_CANCEL, link_next_request(p->link));
 
-    c->number = (int64_t)p->waiting;
+    c->number = (int64_t)request;
     if (p->sent == COMMAND_DOWNLOAD_FILE && p->is_typed_in_shell &&
         stopsignal_was_typed()) {
         c->options = COMMAND_OPTION_PAUSE;
@@ -754,7 +771,11 @@ static void on_signal(struct plain *p, bool is_in_command)
         _exit(PLAIN_INTERRUPTED);
     }
     if (number == SIGINT && p->waiting != 0) {
-        give_up_command(p);
+        give_up_command(p, p->waiting);
+    }
+    if (number == SIGINT && p->share != NULL &&
+        p->share->request != p->waiting) {
+        give_up_command(p, p->share->request);
     }
     if (number == 0 || (number == SIGINT && is_in_command && p->input_is_tty)) {
         return; /* back to the prompt */
@@ -775,7 +796,7 @@ static void on_time_limit(struct plain *p)
     struct event *e;
 
     if (p->limit.phase == TIMELIMIT_CANCELING) {
-        give_up_command(p);
+        give_up_command(p, p->waiting);
         return;
     }
     e = event_new(EVENT_REPLY);
@@ -834,23 +855,61 @@ void plainloop_wait_for_answer(struct plain *p)
     }
 }
 
-struct event *plainloop_call(void *arg, struct command *c)
+static void begin_call(struct plain *p, struct command *c)
 {
-    struct plain *p = arg;
-
-    p->answer = NULL;
     if (p->leaving) {
         command_free(c);
     } else {
         plainloop_send(p, c, NULL);
     }
+}
+
+/* The wait sets `*answer`, unless the run ends first. */
+static struct event *end_call(struct plain *p, struct event **answer)
+{
     plainloop_wait_for_answer(p);
     plainwrite_clear(&p->out);
-    if (p->answer == NULL) {
-        p->answer = event_new(EVENT_REPLY);
-        p->answer->code = P2P_ECANCELED;
+    if (*answer == NULL) {
+        *answer = event_new(EVENT_REPLY);
+        (*answer)->code = P2P_ECANCELED;
     }
-    return p->answer;
+    return *answer;
+}
+
+struct event *plainloop_call(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+
+    p->answer = NULL;
+    begin_call(p, c);
+    return end_call(p, &p->answer);
+}
+
+struct event *plainloop_call_share(void *arg, struct command *c,
+                                   guide_hashing_cb *cb, void *talk)
+{
+    struct plain *p = arg;
+    struct plain_share share = {0};
+
+    begin_call(p, c);
+    share.request = p->waiting;
+    p->share = share.request != 0 ? &share : NULL;
+    while (p->waiting != 0 && !p->stopped && share.name == NULL) {
+        plainloop_wait_once(p);
+    }
+    if (p->waiting != 0 && !p->stopped && !p->leaving) {
+        const struct timelimit limit = p->limit;
+
+        p->waiting = 0;
+        cb(talk, share.name);
+        p->waiting = share.answer == NULL ? share.request : 0;
+        p->sent = COMMAND_UPLOAD_FILE;
+        p->limit = limit;
+    }
+    (void)end_call(p, &share.answer);
+    p->share = NULL;
+    free(share.name);
+    return share.answer;
 }
 
 struct event *plainloop_call_aside(void *arg, struct command *c)

@@ -51,6 +51,7 @@ struct plain {
     /* Request ID of a download that the guide began without waiting for it; 0:
      * none. */
     uint64_t begun;
+    struct plain_share *share; /* of plainloop_call_share(); or NULL */
     struct plainout_warnings warnings;
     struct plainanswer sentences;
     struct rows found; /* search results that are not printed yet */
@@ -111,6 +112,10 @@ void plainloop_wait_for_answer(struct plain *p);
  * its code is P2P_ECANCELED if the run ends first. Set `is_guided` before the
  * first call, and call plainloop_end_questions() after the last. */
 struct event *plainloop_call(void *arg, struct command *c);
+/* The `share` of struct guide. */
+struct event *plainloop_call_share(void *arg, struct command *c,
+                                   void (*cb)(void *talk, const char *name),
+                                   void *talk);
 /* Clear `is_guided`, and handle a signal that arrived during a question. */
 void plainloop_end_questions(struct plain *p);
 

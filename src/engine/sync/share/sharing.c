@@ -299,6 +299,7 @@ void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
     }
     e = event_new(EVENT_PROGRESS);
     e->request = s->request;
+    e->name = mem_strdup(sharing_name(s));
     e->progress.phase = phase;
     e->progress.done = done;
     e->progress.total = total;
