@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: MIT
 """A folder as ZIP, read by unzip, by Python and as a stream, and the memory that sending it takes.
 With the argument "full" one file is over 4 GiB, and the next one begins beyond that."""
+import io
 import os
+import random
 import shutil
 import struct
 import subprocess
@@ -13,6 +15,8 @@ import zlib
 
 import clientlib
 from clientlib import check
+from costlib import counter
+from linklib import get
 
 LARGE = (4 << 30) + 12345 if sys.argv[1:] == ['full'] else 64 << 20
 MEMORY_MAX = 20e6
@@ -64,6 +68,25 @@ def read_as_stream(path: str) -> list[tuple[str, int]]:
     return found
 
 
+def small_files(maria: clientlib.Client) -> None:
+    """Some are empty, have several pieces, or are too large for a batch."""
+    dice = random.Random(1)
+    sizes = [dice.randrange(300) for _ in range(2000)]
+    sizes[500:506] = 0, 100000, 200000, 256 << 10, (256 << 10) + 1, 0
+    files = {'notes/%04d' % number: dice.randbytes(size) for number, size in enumerate(sizes)}
+    os.mkdir(maria.lab.path('notes'))
+    for name, data in files.items():
+        with open(maria.lab.path(name), 'wb') as f:
+            f.write(data)
+    maria.do('upload_file %s choir' % maria.lab.path('notes'))
+    url = maria.do('link choir notes --local')['url']
+    before = counter(maria, 'io', 'syscw')
+    with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as z:
+        writes = counter(maria, 'io', 'syscw') - before  # each worker job wakes a thread
+        check({name: z.read(name) for name in z.namelist()} == files, 'small files arrive whole')
+    check(writes < len(files) / 4, 'they are read in batches: %d writes' % writes)
+
+
 def main() -> None:
     if shutil.which('unzip') is None:
         return clientlib.skip_part('unzip is not installed')
@@ -92,6 +115,7 @@ def main() -> None:
         check(clientlib.sha256(small) == clientlib.sha256(top + '/später.sh')
               and os.stat(small).st_mtime == DATE and os.access(small, os.X_OK),
               'a file keeps its name, bytes, date and mode')
+        small_files(maria)
 
 
 clientlib.run(main)

@@ -17,6 +17,7 @@
 #include "crypto/sha256.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/playback.h"
+#include "engine/front/web/small_files.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webpause.h"
 #include "engine/group/catalog/catalog.h"
@@ -68,8 +69,9 @@ struct websource_turn {
     uint8_t leaves[SWARM_LEAVES][32];
     uint8_t *data; /* that a worker has read */
     size_t skip, size;
-    struct err failure; /* of that read */
-    int code;           /* final */
+    struct small_files *batch; /* or that, from `file` on */
+    struct err failure;        /* of that read */
+    int code;                  /* final */
     bool is_patient;
     /* The progress of websource_look(). */
     enum look_step {
@@ -88,6 +90,7 @@ struct websource {
     struct manifest *m;
     struct bitfield *left_out; /* of a look */
     uint32_t end_piece;        /* of the files below `path` */
+    size_t end_file;
     bool is_background, is_local_only, is_played;
     struct websource_turn turn;
 
@@ -119,6 +122,7 @@ static void unref(void *source)
     manifest_free(s->m);
     bitfield_free(s->left_out);
     free(s->turn.data);
+    small_files_free(s->turn.batch);
     free(s->group);
     free(s->publisher);
     free(s->path);
@@ -134,6 +138,11 @@ static uint32_t piece_at(const struct websource *s)
 static uint32_t offset_in_piece(const struct websource *s)
 {
     return (uint32_t)(s->turn.offset % s->m->piece_length);
+}
+
+static size_t file_at(const struct websource *s)
+{
+    return (size_t)(s->turn.file - s->m->files);
 }
 
 static size_t least(uint64_t a, size_t b)
@@ -249,7 +258,7 @@ static int await_piece(struct websource *s, const struct transfer *t)
     if (refusal != 0 || s->is_local_only) {
         return refusal != 0 ? refusal : P2P_ENOENT;
     }
-    if (!choice_has(transfer_chosen(t), (size_t)(s->turn.file - s->m->files))) {
+    if (!choice_has(transfer_chosen(t), file_at(s))) {
         /* An update may have kept the choice of the version before. */
         if (transfer_was_complete(t) && !s->saw_complete) {
             s->saw_complete = true;
@@ -544,6 +553,19 @@ static void read_work(void *source)
     }
 }
 
+static void read_batch_work(void *source)
+{
+    struct websource *s = source;
+    struct websource_turn *n = &s->turn;
+
+    small_files_free(n->batch);
+    n->batch = small_files_read(n->content, file_at(s), s->end_file,
+                                WEBSOURCE_READ_MAX);
+    if (n->batch == NULL) {
+        read_work(s);
+    }
+}
+
 /* Go to the first byte that is in doubt; reading it settles that. */
 static void look_work(void *source)
 {
@@ -631,9 +653,19 @@ static int take_data(struct websource_turn *n, void *data, size_t size)
     return (int)size;
 }
 
+/* Who reads a whole file goes on with the next one below `path`. */
+static bool begins_batch(const struct websource *s)
+{
+    const struct websource_turn *n = &s->turn;
+
+    return n->offset == 0 && n->end == n->file->size &&
+           n->end <= WEBSOURCE_READ_MAX && file_at(s) + 1 < s->end_file;
+}
+
 static int read_next(struct websource *s, void *data, size_t size)
 {
     struct websource_turn *n = &s->turn;
+    const uint8_t *batched = small_files_get(n->batch, file_at(s));
     size_t skip = n->offset % MANIFEST_BLOCK;
     struct iovec part = {data,
                          least(s->m->piece_length - offset_in_piece(s), size)};
@@ -653,6 +685,13 @@ static int read_next(struct websource *s, void *data, size_t size)
         s->is_busy = true;
         mailbox_send(s->all->asks, ref(s));
         return P2P_EAGAIN;
+    }
+    if (batched != NULL) {
+        memcpy(data, batched + n->offset, part.iov_len);
+        return (int)part.iov_len;
+    }
+    if (begins_batch(s)) {
+        return submit(s, read_batch_work, 0, part.iov_len);
     }
     return storage_read_cached(content_storage(n->content), piece_at(s),
                                offset_in_piece(s), &part, 1) == 0
@@ -724,7 +763,7 @@ int websource_look(struct websource *s, const struct bitfield *left_out)
     if (rv < 0 || s->turn.look == LOOK_AT_STAMPS) {
         return rv < 0 ? rv : 0;
     }
-    websource_seek(s, (size_t)(s->turn.file - s->m->files), 0, 0);
+    websource_seek(s, file_at(s), 0, 0);
     s->turn.look = LOOK_AT_STAMPS;
     return submit(s, look_work, 0, 0);
 }
@@ -750,6 +789,7 @@ struct websource *websource_open(struct websources *all,
     s->is_local_only = setup->is_local_only;
     s->turn.is_patient = setup->is_patient;
     count = choice_find(s->m, s->path, strlen(s->path), &first);
+    s->end_file = first + count;
     for (const struct manifest_file *f = &s->m->files[first]; count > 0;
          count--, f++) {
         if (f->size > 0) {

@@ -371,7 +371,7 @@ static bool has_stamp(struct storage *s, size_t file, const struct stat *status)
 /* A file of one block needs no place among the open files. False when in
  * doubt: storage_read() says what is wrong. */
 static bool read_whole(struct storage *s, int *dir, size_t file,
-                       struct iovec part)
+                       struct iovec part, bool checks_afterwards)
 {
     struct stat status;
     char *path;
@@ -384,11 +384,18 @@ static bool read_whole(struct storage *s, int *dir, size_t file,
     }
     path = storage_final_path(s, file);
     fd = beneath_open_file(*dir, path, O_RDONLY, &status);
-    is_read = fd >= 0 && has_stamp(s, file, &status) &&
-              fd_preadv_all(fd, &part, 1, 0) == 0;
+    is_read = fd >= 0 && fd_preadv_all(fd, &part, 1, 0) == 0 &&
+              (!checks_afterwards || fstat(fd, &status) == 0) &&
+              has_stamp(s, file, &status);
     fd_close(fd);
     free(path);
     return is_read;
+}
+
+bool storage_read_file(struct storage *s, int *dir, size_t file,
+                       struct iovec part)
+{
+    return read_whole(s, dir, file, part, true);
 }
 
 int storage_read_next(struct storage *s, int *dir, uint32_t piece,
@@ -398,7 +405,8 @@ int storage_read_next(struct storage *s, int *dir, uint32_t piece,
     struct piece_place at;
 
     return count == 1 && find_place(s, piece, offset, 0, &at) == 0 &&
-                   at.offset == 0 && read_whole(s, dir, at.file, parts[0])
+                   at.offset == 0 &&
+                   read_whole(s, dir, at.file, parts[0], false)
                ? 0
                : storage_read(s, piece, offset, parts, count, e);
 }

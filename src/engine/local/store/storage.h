@@ -104,6 +104,12 @@ int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                   const void *data, size_t size, struct err *e);
 
+/* Read a whole file of a complete folder, for a caller that does not hash it:
+ * the stamp must also hold after the read. False when in doubt; storage_read()
+ * says what is wrong. `*dir` is as for storage_read_next(). Worker. */
+bool storage_read_file(struct storage *s, int *dir, size_t file,
+                       struct iovec part);
+
 /* storage_read() and storage_write() for the pieces of one job. `*dir` begins
  * as -1 and keeps the item's directory open; the caller closes it. */
 int storage_read_next(struct storage *s, int *dir, uint32_t piece,
