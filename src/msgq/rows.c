@@ -184,6 +184,7 @@ static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
     FIELD(TEXT, file, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, file, item_name, "item_name"),
+    FIELD(TEXT, file, served_path, "served_path"),
     FIELD(TEXT, file, folder, NULL),
     FIELD(TEXT, file, hash, "hash"),
     FIELD(U64, file, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),

@@ -70,14 +70,15 @@ enum transfer_state {
 
 struct row_file {
     char *group, *name, *publisher;
-    char *credit;    /* "ben (left)" if the publisher only relists the item */
-    char *item_name; /* without the "bob/" that a namesake adds to `name` */
-    char *folder;    /* found inside a folder: the start of `name` that names
-                        the folder; else NULL */
-    char *hash;      /* 64 hex digits */
-    uint64_t size;   /* bytes */
-    int64_t time;    /* published, seconds since 1970 */
-    bool is_new;     /* somebody else's, and not there at the last visit */
+    char *credit;      /* "ben (left)" if the publisher only relists the item */
+    char *item_name;   /* without the "bob/" that a namesake adds to `name` */
+    char *served_path; /* "raw/a.h5" for the item "raw--a.h5"; or NULL */
+    char *folder;      /* found inside a folder: the start of `name` that names
+                          the folder; else NULL */
+    char *hash;        /* 64 hex digits */
+    uint64_t size;     /* bytes */
+    int64_t time;      /* published, seconds since 1970 */
+    bool is_new;       /* somebody else's, and not there at the last visit */
     bool shares_additions; /* such files are published as they come */
     bool can_take;         /* additions to an original here, not yet taken in */
     bool is_orphan;        /* its author is no member any more */

@@ -122,15 +122,12 @@ bool name_escape_matches(const char *standin, const char *name)
     return matches;
 }
 
-char *name_escape_decode(const char *standin)
+static char *unescape(const char *text)
 {
-    char *name = mem_strdup(standin);
+    char *name = mem_strdup(text);
     char *to = name;
 
-    if (strchr(standin, '%') == NULL) {
-        return name;
-    }
-    for (const char *from = standin; *from != '\0'; to++) {
+    for (const char *from = text; *from != '\0'; to++) {
         int byte = *from == '%' ? hex_byte(from + 1) : -1;
 
         if (byte >= 0) {
@@ -141,11 +138,101 @@ char *name_escape_decode(const char *standin)
         }
     }
     *to = '\0';
+    return name;
+}
+
+char *name_escape_decode(const char *standin)
+{
+    char *name = unescape(standin);
+
     /* "a%20b.txt" from the web is nobody's stand-in. */
-    if (!name_escape_matches(standin, name)) {
+    if (strchr(standin, '%') != NULL && !name_escape_matches(standin, name)) {
         mem_set_string(&name, standin);
     }
     return name;
+}
+
+char *name_escape_flat(const char *path)
+{
+    char *name = mem_alloc(strlen(NAME_ESCAPE_SLASH) * strlen(path) + 1);
+    char *to = name;
+
+    for (; *path != '\0'; path++) {
+        if (*path == '/') {
+            to = stpcpy(to, NAME_ESCAPE_SLASH);
+        } else {
+            *to++ = *path;
+        }
+    }
+    *to = '\0';
+    return name;
+}
+
+bool name_escape_is_flat(const char *path, const char *name)
+{
+    const size_t slash = strlen(NAME_ESCAPE_SLASH);
+
+    for (; *path != '\0'; path++) {
+        if (*path == '/' && strncmp(name, NAME_ESCAPE_SLASH, slash) == 0) {
+            name += slash;
+        } else if (*path != *name++) {
+            return false;
+        }
+    }
+    return *name == '\0';
+}
+
+static char *escape_whole(const char *name)
+{
+    const size_t length = strlen(name);
+    char *escaped = mem_alloc(3 * length + 1);
+    size_t percents = 0;
+
+    (void)escape(name, length, escaped, 3 * length);
+    for (const char *at = name; (at = strchr(at, '%')) != NULL; at++) {
+        percents++;
+    }
+    if (strlen(escaped) == length + 2 * percents) { /* '%' alone is allowed */
+        memcpy(escaped, name, length + 1);
+    }
+    return escaped;
+}
+
+static char *decode_whole(const char *escaped)
+{
+    char *name = unescape(escaped), *again = escape_whole(name);
+
+    if (strcmp(again, escaped) != 0) {
+        mem_set_string(&name, escaped);
+    }
+    free(again);
+    return name;
+}
+
+/* `convert` may make a name three times as long. */
+static char *convert_names(const char *path, char *(*convert)(const char *))
+{
+    char *names = mem_strdup(path), *rest = names;
+    char *out = mem_alloc(3 * strlen(path) + 1), *to = out;
+
+    while (rest != NULL) {
+        char *name = convert(strsep(&rest, "/"));
+
+        to = stpcpy(stpcpy(to, name), rest != NULL ? "/" : "");
+        free(name);
+    }
+    free(names);
+    return mem_resize(out, (size_t)(to - out) + 1, 1);
+}
+
+char *name_escape_path(const char *path)
+{
+    return convert_names(path, escape_whole);
+}
+
+char *name_escape_decode_path(const char *escaped)
+{
+    return convert_names(escaped, decode_whole);
 }
 
 bool name_escape_is_harmless(const char *name)

@@ -41,6 +41,18 @@ bool name_escape_matches(const char *standin, const char *name);
  * free() it. */
 char *name_escape_decode(const char *standin);
 
+/* A served file's item has a flat name: its path, with this for each slash. */
+#define NAME_ESCAPE_SLASH "--"
+
+/* Returns the flat form of `path`; free() it. */
+char *name_escape_flat(const char *path);
+bool name_escape_is_flat(const char *path, const char *name);
+
+/* Returns `path` with each name that has a forbidden byte in its escaped form,
+ * however long that is; and the inverse. free() the result. */
+char *name_escape_path(const char *path);
+char *name_escape_decode_path(const char *escaped);
+
 /* Whether a downloader may give a file this true name. False if it has control
  * characters or direction overrides, which can disguise a name. */
 bool name_escape_is_harmless(const char *name);

@@ -205,6 +205,15 @@ bool manifest_is_unrelated(const struct manifest *m,
  * paths may lead to one name; the second gets a hash. New memory. */
 char *manifest_served_name(const char *path, bool is_second);
 
+/* File lists give a served file's path in the form of name_escape_path(). This
+ * returns it from the `info` of a checked manifest; free(). NULL if there is
+ * none, or if that form is longer than MANIFEST_PATH_MAX. */
+char *manifest_listed_path(const uint8_t *info, size_t size);
+
+/* Whether such a path is valid, and leads to the item name `name`. Several
+ * paths lead to one name, and only the manifest tells them apart. */
+bool manifest_listed_path_fits(const char *path, const char *name);
+
 /* The order of a manifest's paths: by components, raw bytes. */
 int manifest_compare_paths(const char *a, const char *b);
 

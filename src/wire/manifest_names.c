@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest_internal.h"
 
@@ -112,7 +111,7 @@ char *manifest_names_target(const struct map *names, char *target)
 char *manifest_served_name(const char *path, bool is_second)
 {
     char *hashed = is_second ? name_escape_hashed(path) : NULL;
-    char *name = name_fold_flat(is_second ? hashed : path);
+    char *name = name_escape_flat(is_second ? hashed : path);
 
     free(hashed);
     return name;
@@ -128,7 +127,7 @@ static bool leads_to(const char *path, bool is_second, const char *true_name)
 }
 
 /* A hidden name could not be told from the listed one, and is never served. */
-static bool is_served_path(const char *path, const char *true_name)
+static bool can_be_served(const char *path)
 {
     for (size_t at = 0, end = 0, depth = 0; at == 0 || path[end] != '\0';
          at = end + 1) {
@@ -138,7 +137,65 @@ static bool is_served_path(const char *path, const char *true_name)
             return false;
         }
     }
-    return leads_to(path, false, true_name) || leads_to(path, true, true_name);
+    return true;
+}
+
+static bool is_served_path(const char *path, const char *true_name)
+{
+    return can_be_served(path) && (leads_to(path, false, true_name) ||
+                                   leads_to(path, true, true_name));
+}
+
+char *manifest_listed_path(const uint8_t *info, size_t size)
+{
+    struct bencode dict, value;
+    char *path, *listed;
+
+    if (size == 0 || bencode_parse(info, size, &dict) < 0 ||
+        !bencode_find(&dict, PATH_KEY, &value)) {
+        return NULL;
+    }
+    path = copy_text(&value);
+    listed = path != NULL ? name_escape_path(path) : NULL;
+    free(path);
+    if (listed != NULL && strlen(listed) > MANIFEST_PATH_MAX) {
+        mem_set_string(&listed, NULL);
+    }
+    return listed;
+}
+
+/* Whether `listed` is the listed form of `path`, which leads to `name`. */
+static bool is_listed_as(const char *path, const char *listed, const char *name)
+{
+    char *escaped = name_escape_path(path);
+    bool is = false;
+
+    for (int is_second = 0; !is && is_second < 2; is_second++) {
+        char *true_name = manifest_served_name(path, is_second);
+
+        is = name_escape_matches(name, true_name);
+        free(true_name);
+    }
+    is = is && can_be_served(path) && strcmp(escaped, listed) == 0;
+    free(escaped);
+    return is;
+}
+
+bool manifest_listed_path_fits(const char *path, const char *name)
+{
+    char *decoded;
+    bool fits;
+
+    if (strlen(path) > MANIFEST_PATH_MAX) {
+        return false;
+    }
+    if (name_escape_is_flat(path, name)) {
+        return can_be_served(path);
+    }
+    decoded = name_escape_decode_path(path);
+    fits = is_listed_as(decoded, path, name) || is_listed_as(path, path, name);
+    free(decoded);
+    return fits;
 }
 
 /* Release 0.2 accepts anything under these keys, so a bad value is none. */

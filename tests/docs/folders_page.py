@@ -136,7 +136,7 @@ def serving(bob, carol, dave):
                  'a follower to get the same tree')
         for line in by_path:
             bob.run(line)
-    check(files(bob, 'raw') == {'2026/a.h5'} and (bob.home / 'raw--notes.txt').exists(),
+    check(files(bob, 'raw') == {'2026/a.h5'} and (bob.home / 'notes.txt').exists(),
           'a directory and a file arrive by their paths')
 
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* The name of a served file, however it was escaped, numbered or shortened,
  * counts as below each of its directories; `get` of a directory would skip it
- * otherwise. And any name folds into directories that a path cannot misread. */
+ * otherwise. Its listed path fits that name, and no path that could leave the
+ * destination fits any. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -11,21 +12,34 @@
 #include "tests/fuzz/fuzz.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
-#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
-static void check_folding(const char *name)
+static void check_listed(const char *path, const char *name)
 {
-    char *path = name_fold_unfold(name), *flat = name_fold_flat(path);
+    char *listed = name_escape_path(path);
+    size_t depth = 0;
 
-    REQUIRE(strcmp(flat, name) == 0);
-    for (const char *at = path, *end; (end = strchr(at, '/')) != NULL;
-         at = end + 1) {
-        REQUIRE(name_escape_is_file_name(at, (size_t)(end - at)));
+    for (const char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+        depth++;
     }
-    free(flat);
-    free(path);
+    /* A name that looks escaped is ambiguous beside one that is. */
+    if (strchr(path, '%') == NULL && depth < MANIFEST_DEPTH_MAX &&
+        strlen(listed) <= MANIFEST_PATH_MAX) {
+        REQUIRE(manifest_listed_path_fits(listed, name));
+        REQUIRE(!manifest_listed_path_fits(listed, "other"));
+    }
+    free(listed);
+}
+
+static void check_refused(const char *path)
+{
+    char *name = name_escape_flat(path);
+
+    if (path[0] == '/' || path[0] == '.' || strstr(path, "/.") != NULL) {
+        REQUIRE(!manifest_listed_path_fits(path, name));
+    }
+    free(name);
 }
 
 static bool can_be_served(const char *path)
@@ -46,10 +60,10 @@ static void check_directories(const char *path, bool is_second)
 {
     char *name = catalog_paths_name(path, is_second);
 
-    check_folding(name);
+    check_listed(path, name);
     for (const char *at = path; (at = strchr(at, '/')) != NULL; at++) {
         char *directory = mem_strndup(path, (size_t)(at + 1 - path));
-        char *prefix = name_fold_flat(directory);
+        char *prefix = name_escape_flat(directory);
 
         REQUIRE(catalog_paths_may_be_below(name, prefix));
         free(prefix);
@@ -66,8 +80,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     }
     text = mem_strndup((const char *)data, size);
+    check_refused(text);
     if (strchr(text, '/') == NULL) {
-        check_folding(text);
         (void)catalog_paths_may_be_below(text, "raw--");
     } else if (can_be_served(text)) {
         check_directories(text, false);

@@ -28,6 +28,7 @@
 #include "tui/screen/tui.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/name_escape.h"
 #include "util/package.h"
 
 struct demo {
@@ -51,15 +52,23 @@ enum {
 };
 
 /* Most served files lie in one directory, which is the worst case. */
-static char *name_of(const struct demo *d, size_t n)
+static char *path_of(const struct demo *d, size_t n)
 {
     if (!d->served) {
         return mem_printf("measurement-%05zu.dat", n);
     }
     return n < SERVED_SORTED
-               ? mem_printf("sorted--run-%zu--measurement-%05zu.dat",
+               ? mem_printf("sorted/run-%zu/measurement-%05zu.dat",
                             n % SERVED_RUNS, n)
-               : mem_printf("raw--measurement-%05zu.dat", n);
+               : mem_printf("raw/measurement-%05zu.dat", n);
+}
+
+static char *name_of(const struct demo *d, size_t n)
+{
+    char *path = path_of(d, n), *name = name_escape_flat(path);
+
+    free(path);
+    return name;
 }
 
 static void add_file(const struct demo *d, struct rows *r, size_t n)
@@ -67,6 +76,7 @@ static void add_file(const struct demo *d, struct rows *r, size_t n)
     struct row_file *f = rows_add(r);
 
     f->group = mem_strdup("dev_team");
+    f->served_path = d->served ? path_of(d, n) : NULL;
     f->name = name_of(d, n);
     f->size = (n * 7919 % 4000 + 1) << 20;
     f->seeders = (uint32_t)(n % 9);

@@ -60,7 +60,7 @@ def without_tracker(lab: Lab, anna: Client, bob: Client) -> None:
     with Stage(lab) as stage:
         screen = open_group(stage, lab, bob)
         screen.keys('Home', 'd')
-        for name in 'x--y.bin', 'zone--one':
+        for name in 'zone/', 'x--y.bin':
             screen.keys('Down')
             screen.wait(row(name, ''))
             screen.keys('d')
@@ -68,16 +68,17 @@ def without_tracker(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for_rows(Shell(lab, 'bob'), 4)
         quit_all(screen)
         screen = open_group(stage, lab, bob)
-        screen.wait('x--y.bin .*waiting', 'zone--one .*waiting')
+        screen.wait('x--y.bin .*waiting', 'zone/ .*waiting')
         Shell(lab, 'bob').expect(0, 'pause', 'club', 'zone--one')
-        screen.keys('End')
-        screen.wait(row('zone--one', 'paused'))
+        screen.keys('Home', 'Down', 'Enter')
+        screen.wait(row('one', 'paused'))
         screen.keys('d')
-        screen.wait(row('zone--one', 'waiting'))
+        screen.wait(row('one', 'waiting'))
+        screen.keys('Left')
         lab.tracker.start()
         anna.start()
         wait_for(lambda: tree(bob.home) == tree(top), 'each file at its served path')
-        screen.wait('x--y.bin .*✓', 'zone--one .*✓')
+        screen.wait('x--y.bin .*✓', 'zone/ .*✓')
 
 
 def after_crash(lab: Lab, anna: Client, bob: Client) -> None:

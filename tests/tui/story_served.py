@@ -88,8 +88,8 @@ def second_directory(screen: Screen, server: str, home: str) -> None:
     check_tree(server, home, '202')
 
 
-def names_that_do_not_fold(screen: Screen, server: clientlib.Client, top: str, home: str) -> None:
-    """Only the manifest tells a directory with one file from a name with dashes."""
+def lone_files_and_dashes(screen: Screen, server: clientlib.Client, top: str, home: str) -> None:
+    """A directory with one file is a directory, and a name with dashes is a name."""
     os.mkdir(top + '/alone')
     make_file(top + '/alone/one.txt', 3000, 100)
     make_file(top + '/real--name.txt', 3000, 101)
@@ -97,13 +97,12 @@ def names_that_do_not_fold(screen: Screen, server: clientlib.Client, top: str, h
     server.do('share %s/not--served.txt lab' % server.home)
     for source, path in ((top, 'alone/one.txt'), (top, 'real--name.txt'),
                          (server.home, 'not--served.txt')):
-        name = path.replace('/', '--')
         screen.keys('Escape')
         screen.wait('Esc shows all', gone=True)
-        screen.type('/' + name)
-        screen.wait(row(name, NOT_HERE))
+        screen.type('/' + path)
+        screen.wait(row(path, NOT_HERE))
         screen.keys('Enter', 'd')
-        screen.wait(row(name, HERE))
+        screen.wait(row(path, HERE))
         check(sha256(os.path.join(home, path)) == sha256(os.path.join(source, path)), path)
 
 
@@ -115,7 +114,7 @@ def destination_is_taken(screen: Screen, top: str, home: str) -> None:
     make_file(home + '/papers/mine.pdf', 3000, 202)
     wanted = {**tree(top + '/papers'), **tree(home + '/papers')}
     screen.wait('papers/ 2 files')
-    screen.keys('Home')
+    screen.keys('Home', 'Down')
     screen.wait(row('papers/', ''))
     screen.keys('d')
     text = screen.wait('Cannot download papers', '> Another folder <')
@@ -157,7 +156,7 @@ def main() -> None:
         follower = screen_of(students[3])
         files_come_and_go(follower, top, students[3].home)
         second_directory(follower, top, students[3].home)
-        names_that_do_not_fold(screens[2], server, top, students[2].home)
+        lone_files_and_dashes(screens[2], server, top, students[2].home)
         destination_is_taken(screens[1], top, students[1].home)
 
 

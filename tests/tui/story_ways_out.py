@@ -10,14 +10,16 @@ from clientlib import check
 
 
 def unserve(screen):
-    screen.wait(steps.row('deep--down.txt', steps.HERE))
+    screen.wait(steps.row('deep/', steps.HERE))
+    screen.keys('Enter')
+    screen.wait(steps.row('down.txt', steps.HERE))
     screen.keys('x')
     screen.wait('Stop serving the whole directory')
     steps.press_until_gone(screen, 'BTab', '> n  Cancel <')  # until it takes keys
     screen.keys('Down', 'Down')
     screen.wait(r'\(o\) Stop serving')
     screen.keys('y')
-    screen.wait(steps.row('deep--down.txt', 'stopped'))
+    screen.wait(steps.row('down.txt', 'stopped'))
     print('ok: a file in a subfolder leads to its served directory')
 
 
@@ -27,6 +29,8 @@ def rename(screen, path):
     screen.keys('Enter')
     screen.wait('New name')
     screen.keys('second.txt', 'Enter')
+    screen.wait('is shared with club')
+    steps.press_until_gone(screen, 'Left', 'club › deep/')
     screen.wait('second.txt .*✓')
     check(os.listdir(os.path.dirname(path)) == [os.path.basename(path)],
           'it is shared under another name, and keeps its own')

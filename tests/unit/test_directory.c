@@ -25,7 +25,8 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
+#include "util/path_tree.h"
 
 enum { SIZE = 1 << 20, POOL = 60 };
 
@@ -42,27 +43,30 @@ static struct event *rows_event(enum rows_kind kind, enum event_part part)
     return e;
 }
 
-/* Its name is its hash, too. */
-static struct row_file *add(struct event *e, const char *name, int hours)
+/* Its flat name is its hash, too. */
+static struct row_file *add(struct event *e, const char *path, int hours)
 {
     struct row_file *f = rows_add(&e->rows);
+    char *name = name_escape_flat(path);
 
-    *f = (struct row_file){.group = mem_strdup("dev_team"),
-                           .name = mem_strdup(name),
-                           .hash = mem_strdup(name),
-                           .publisher = mem_strdup("carol"),
-                           .size = SIZE,
-                           .time = FIXTURE_NOW - 3600 * hours,
-                           .seeders = 1,
-                           .piece_count = 4};
+    *f = (struct row_file){
+        .group = mem_strdup("dev_team"),
+        .name = name,
+        .served_path = strchr(path, '/') != NULL ? mem_strdup(path) : NULL,
+        .hash = mem_strdup(name),
+        .publisher = mem_strdup("carol"),
+        .size = SIZE,
+        .time = FIXTURE_NOW - 3600 * hours,
+        .seeders = 1,
+        .piece_count = 4};
     return f;
 }
 
-static void arrive(const char *name)
+static void arrive(const char *path)
 {
     struct event *e = rows_event(ROWS_FILES, EVENT_CHANGES);
 
-    add(e, name, 1);
+    add(e, path, 1);
     stage_post(&s, e);
 }
 
@@ -70,7 +74,7 @@ static void vanish(const char *names)
 {
     struct event *e = rows_event(ROWS_FILES, EVENT_CHANGES);
 
-    e->gone = mem_strdup(names);
+    e->gone = name_escape_flat(names);
     stage_post(&s, e);
 }
 
@@ -97,12 +101,12 @@ static int enter(void **state)
     (void)state;
     stage_open(&s, GLYPH_FULL);
     ui = screen_ui(s.screen);
-    add(e, "raw--2026--run10.h5", 2)->is_new = true;
-    add(e, "raw--2026--run2.h5", 3);
-    add(e, "raw--2025--old.h5", 4);
-    add(e, "raw--2025--older.h5", 5);
-    add(e, "raw--docs--howto.txt", 6);
-    add(e, "raw--README", 7);
+    add(e, "raw/2026/run10.h5", 2)->is_new = true;
+    add(e, "raw/2026/run2.h5", 3);
+    add(e, "raw/2025/old.h5", 4);
+    add(e, "raw/2025/older.h5", 5);
+    add(e, "raw/docs/howto.txt", 6);
+    add(e, "raw/README", 7);
     add(e, "a--b.txt", 8);
     add(e, "raw", 9);
     stage_post(&s, rows_event(ROWS_TRANSFERS, EVENT_WHOLE));
@@ -168,14 +172,14 @@ static void directory_leads_back_to_its_row(void **state)
     (void)state;
     assert_list(">raw/ a--b.txt raw");
     stage_key(&s, KEY_RETURN);
-    assert_list(".. >2025/ 2026/ docs--howto.txt README");
+    assert_list(".. >2025/ 2026/ docs/ README");
     stage_key(&s, KEY_ARROW_DOWN);
     for (size_t i = 0; i < sizeof up / sizeof up[0]; i++) {
         stage_key(&s, KEY_ARROW_RIGHT);
         assert_list(".. >run2.h5 run10.h5");
         assert_true(stage_shows(&s, "raw/2026/"));
         stage_key(&s, up[i]);
-        assert_list(".. 2025/ >2026/ docs--howto.txt README");
+        assert_list(".. 2025/ >2026/ docs/ README");
     }
     stage_type(&s, "g\r");
     assert_list(">raw/ a--b.txt raw");
@@ -186,7 +190,7 @@ static void directory_keeps_the_order_that_the_user_chose(void **state)
     (void)state;
     stage_key(&s, KEY_RETURN);
     tables_sort(ui, MAIN_BY_AGE, true);
-    assert_list(".. README docs--howto.txt >2025/ 2026/");
+    assert_list(".. README docs/ >2025/ 2026/");
     stage_key(&s, KEY_ARROW_LEFT);
     assert_list("raw a--b.txt >raw/");
 }
@@ -195,7 +199,7 @@ static void download_takes_the_directory_or_its_file(void **state)
 {
     (void)state;
     stage_type(&s, "d\rj\rd");
-    assert_download("raw--", "all");
+    assert_download("raw/", "all");
     assert_download("", "raw--2026--run2.h5");
     stage_type(&s, "gd");
     assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
@@ -205,16 +209,17 @@ static void download_of_many_keeps_directories_apart(void **state)
 {
     (void)state;
     for (int n = 1; n <= 9; n++) {
-        char *name = mem_printf("raw--%d", n);
+        char *name = mem_printf("raw/%d", n);
 
         arrive(name);
         free(name);
     }
     stage_type(&s, "\r*d");
-    assert_download("raw--2025--", "all");
-    assert_download("raw--2026--", "all");
+    assert_download("raw/2025/", "all");
+    assert_download("raw/2026/", "all");
+    assert_download("raw/docs/", "all");
     assert_download("", "raw--1\nraw--2\nraw--3\nraw--4\nraw--5\nraw--6\nraw--7"
-                        "\nraw--8\nraw--9\nraw--docs--howto.txt\nraw--README");
+                        "\nraw--8\nraw--9\nraw--README");
 }
 
 static void filter_lists_the_topmost_matches(void **state)
@@ -248,7 +253,7 @@ static void marks_outlast_the_filter_that_found_them(void **state)
     stage_type(&s, "/howto\r ");
     stage_key(&s, KEY_ESCAPE);
     stage_type(&s, " d");
-    assert_download("raw--", "all");
+    assert_download("raw/", "all");
     assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
 }
 
@@ -275,7 +280,7 @@ static void open_details_of_found_file(void)
     transfer("raw--2026--run2.h5", TRANSFER_SHARING, SIZE);
     stage_post(&s, news);
     stage_type(&s, ":search run2\r");
-    add(found, "raw--2026--run2.h5", 3);
+    add(found, "raw/2026/run2.h5", 3);
     stage_post(&s, found);
     stage_type(&s, "\r\r");
     assert_true(stage_shows(&s, "run2.h5"));
@@ -356,17 +361,17 @@ static void directory_follows_files_that_come_and_go(void **state)
 {
     (void)state;
     stage_type(&s, "\rjj");
-    arrive("raw--docs--more.txt");
+    arrive("raw/docs/more.txt");
     assert_list(".. 2025/ 2026/ >docs/ README");
     stage_key(&s, KEY_RETURN);
-    arrive("raw--docs--a.txt");
+    arrive("raw/docs/a.txt");
     assert_list(".. a.txt >howto.txt more.txt");
     vanish("raw--docs--a.txt\nraw--docs--more.txt");
     assert_list(".. >howto.txt");
     vanish("raw--docs--howto.txt");
     assert_list(">..");
     assert_true(stage_shows(&s, "It is empty."));
-    arrive("raw--docs--again.txt");
+    arrive("raw/docs/again.txt");
     assert_list(">.. again.txt");
 }
 
@@ -375,8 +380,8 @@ static void news_downloads_only_its_own_files(void **state)
     struct event *e = rows_event(ROWS_NEWS, EVENT_WHOLE);
 
     (void)state;
-    add(e, "raw--2026--run10.h5", 2)->is_new = true;
-    add(e, "raw--README", 7)->is_new = true;
+    add(e, "raw/2026/run10.h5", 2)->is_new = true;
+    add(e, "raw/README", 7)->is_new = true;
     stage_post(&s, e);
     assert_true(main_state_choose_news(ui, NULL));
     assert_list(">raw/");
@@ -384,7 +389,7 @@ static void news_downloads_only_its_own_files(void **state)
     assert_download("", "raw--2026--run10.h5");
     assert_download("", "raw--README");
     stage_type(&s, "\rg");
-    assert_list(">.. 2026--run10.h5 README");
+    assert_list(">.. 2026/ README");
     stage_key(&s, '\r');
     assert_list(">raw/");
 }
@@ -395,8 +400,8 @@ static void pieces_pane_of_a_new_directory_has_no_item(void **state)
     struct event *e = rows_event(ROWS_NEWS, EVENT_WHOLE);
 
     (void)state;
-    add(e, "raw--2026--run10.h5", 2)->is_new = true;
-    add(e, "raw--README", 7)->is_new = true;
+    add(e, "raw/2026/run10.h5", 2)->is_new = true;
+    add(e, "raw/README", 7)->is_new = true;
     stage_post(&s, e);
     assert_true(main_state_choose_news(ui, NULL));
     assert_list(">raw/");
@@ -413,7 +418,7 @@ static void news_that_is_cut_downloads_no_directory(void **state)
 
     (void)state;
     for (int n = 0; n < ROWS_NEWS_MAX; n++) {
-        char *name = mem_printf("raw--%d", n);
+        char *name = mem_printf("raw/%d", n);
 
         add(e, name, 1)->is_new = true;
         free(name);
@@ -448,8 +453,8 @@ static void assert_notice(const char *name, const char *text, const char *shown)
 static void served_files_are_called_by_their_paths(void **state)
 {
     (void)state;
-    assert_notice("raw--2026--new.h5", "carol shared raw--2026--new.h5 here",
-                  "carol shared raw/2026/new.h5 here");
+    assert_notice("raw--2026--run2.h5", "carol shared raw--2026--run2.h5 here",
+                  "carol shared raw/2026/run2.h5 here");
     assert_notice("raw--README", "Saved /tmp/raw--README",
                   "Saved /tmp/raw--README");
     assert_notice("raw--README", "use 'get raw--README'",
@@ -479,10 +484,10 @@ static void assert_follows_only(const char *lines)
 static void follow_takes_any_name_of_a_directory(void **state)
 {
     (void)state;
-    arrive("Smith, J--1");
-    arrive("Smith, J--2");
-    arrive("10\u202fAM--1");
-    arrive("10\u202fAM--2");
+    arrive("Smith, J/1");
+    arrive("Smith, J/2");
+    arrive("10\u202fAM/1");
+    arrive("10\u202fAM/2");
     stage_type(&s, "/Smith\rF\r");
     assert_follows_only("\nSmith, J");
     stage_key(&s, KEY_ESCAPE);
@@ -540,8 +545,11 @@ static void follow_on_a_file_means_its_directory(void **state)
 static void download_leaves_a_lone_file_in_its_directory(void **state)
 {
     (void)state;
-    stage_type(&s, "jd");
-    assert_download("", "a--b.txt");
+    arrive("zone/b.txt");
+    stage_type(&s, "gj\r");
+    assert_list(".. >b.txt");
+    stage_key(&s, 'd');
+    assert_download("", "zone--b.txt");
 }
 
 static void another_folder_knows_the_size_of_a_directory(void **state)
@@ -561,8 +569,8 @@ static void an_empty_file_hides_no_holders(void **state)
     struct event *e = rows_event(ROWS_FILES, EVENT_WHOLE);
 
     (void)state;
-    add(e, "code--main.py", 1)->holders = mem_strdup("carol");
-    add(e, "code--__init__.py", 1)->size = 0;
+    add(e, "code/main.py", 1)->holders = mem_strdup("carol");
+    add(e, "code/__init__.py", 1)->size = 0;
     stage_post(&s, e);
     stage_post(&s, fixture_members());
     assert_true(stage_shows_at(&s, 120, 36, "Has it"));
@@ -571,8 +579,8 @@ static void an_empty_file_hides_no_holders(void **state)
 static void directories_come_first_by_name(void **state)
 {
     (void)state;
-    arrive("video--1");
-    arrive("video--2");
+    arrive("video/1");
+    arrive("video/2");
     arrive("notes.txt");
     stage_key(&s, 'g');
     assert_list(">raw/ video/ notes.txt a--b.txt raw");
@@ -581,26 +589,26 @@ static void directories_come_first_by_name(void **state)
 static void found_paths_get_room_in_80_columns(void **state)
 {
     (void)state;
-    arrive("raw--2026--run 10--sample_3.csv");
-    arrive("raw--2026--run 10--sample_4.csv");
-    arrive("raw--2026--run 11--sample_3.csv");
-    arrive("raw--2026--run 11--sample_4.csv");
+    arrive("raw/2026/run 10/sample_3.csv");
+    arrive("raw/2026/run 10/sample_4.csv");
+    arrive("raw/2026/run 11/sample_3.csv");
+    arrive("raw/2026/run 11/sample_4.csv");
     stage_type(&s, "/sample_3");
     assert_true(stage_shows(&s, "raw/2026/run 11/sample_3.csv"));
 }
 
-/* The list must be what the rule makes of the names at once. */
-static void assert_folded(char *const *names, size_t count)
+/* The list must be what path_tree makes of the paths at once. */
+static void assert_tree(char *const *names, size_t count)
 {
     const struct table *t = &ui->main->t.table[MAIN_FILES];
     const char *open = ui->main->directory.prefix;
-    struct name_fold fold;
+    struct path_tree tree;
 
-    name_fold_make(&fold, (const char *const *)names, count,
+    path_tree_make(&tree, (const char *const *)names, count,
                    open != NULL ? open : "");
-    assert_int_equal(t->count, fold.count + (open != NULL));
-    for (size_t i = 0; i < fold.count; i++) {
-        const struct name_fold_entry *entry = &fold.entries[i];
+    assert_int_equal(t->count, tree.count + (open != NULL));
+    for (size_t i = 0; i < tree.count; i++) {
+        const struct path_tree_entry *entry = &tree.entries[i];
         const char *name = names[entry->members[0]];
         size_t bytes = 0;
 
@@ -608,20 +616,21 @@ static void assert_folded(char *const *names, size_t count)
             const struct main_item *row = t->rows[n];
             const struct dirtree_node *d = row->directory;
 
-            if (d != NULL ? d->length == entry->end &&
-                                name_fold_is_below(name, d->prefix)
-                          : entry->end == 0 && strcmp(row->name, name) == 0) {
+            if (d != NULL
+                    ? d->length == entry->end &&
+                          path_tree_is_below(name, d->prefix)
+                    : entry->end == 0 && name_escape_is_flat(name, row->name)) {
                 bytes += main_item_size(row);
             }
         }
         assert_int_equal(bytes, entry->count * SIZE);
     }
-    name_fold_close(&fold);
+    path_tree_close(&tree);
 }
 
-static void changes_equal_the_folding_rule(void **state)
+static void changes_equal_a_new_tree(void **state)
 {
-    static const char *const parts[] = {"a--", "b--", "-", "..--", ""};
+    static const char *const parts[] = {"a/", "b/", "-", "a--", ""};
     static const int keys[] = {'j', 'k', KEY_ARROW_RIGHT, KEY_ARROW_RIGHT,
                                KEY_ERASE};
     unsigned seed = 1;
@@ -645,9 +654,9 @@ static void changes_equal_the_folding_rule(void **state)
                            parts[dice / 25 % 5], round);
             arrive(names[count++]);
         }
-        assert_folded(names, count);
+        assert_tree(names, count);
         stage_key(&s, keys[rand_r(&seed) % 5]);
-        assert_folded(names, count);
+        assert_tree(names, count);
         stage_answer_all(&s);
     }
     while (count > 0) {
@@ -686,7 +695,7 @@ int main(void)
         TEST(an_empty_file_hides_no_holders),
         TEST(directories_come_first_by_name),
         TEST(found_paths_get_room_in_80_columns),
-        TEST(changes_equal_the_folding_rule),
+        TEST(changes_equal_a_new_tree),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "engine/group/catalog/catalog_store.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
@@ -48,6 +49,15 @@ struct step {
     upgrade_step_fn run;
 };
 
+/* The file lists of 0.10 lack the served paths, and the tracker would send only
+ * what has changed since. */
+static int expire_lists(struct profile *p, struct err *e)
+{
+    return catalog_store_expire_all(profile_db(p)) < 0
+               ? upgrade_step_unreadable(profile_db(p), e)
+               : 0;
+}
+
 /* In the order in which they run. Add new steps at the end; but a step that
  * changes the layout of a row must precede all that load such a row. */
 static const struct step steps[] = {
@@ -71,6 +81,7 @@ static const struct step steps[] = {
     {"clocks converted", oldclocks_convert},
     {"private entries sampled", upgrade_private_convert},
     {"unlisted files converted", upgrade_unpublished_convert},
+    {"file lists expired", expire_lists},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

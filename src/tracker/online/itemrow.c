@@ -110,5 +110,9 @@ void itemrow_write(const struct registry *r, const struct swarmdb *db,
     if (i->is_directory) {
         buf_printf(out, ",\"files\":%" PRId64, i->files);
     }
+    if (has_copies && i->served_path != NULL) {
+        buf_append_text(out, ",\"path\":");
+        itemrow_write_text(i->served_path, out);
+    }
     write_listing(r, i, out);
 }

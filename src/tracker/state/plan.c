@@ -305,6 +305,7 @@ static int plan_publish(struct plan *p)
     record_lend_blob(&i->info, c->parts.size > 0 ? &c->patches : &c->blob);
     record_lend_blob(&i->layers, &c->layers);
     record_set_blob(&i->parts, c->parts.data, c->parts.size);
+    record_set_served_path(i, i->info.data, i->info.size);
     effects_put(p->out, RECORD_ITEM, i);
     set_outcome(p, c->hash);
     if (base != NULL && base->parts.size > 0) {

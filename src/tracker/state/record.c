@@ -12,6 +12,7 @@
 #include "crypto/sha256.h"
 #include "trust/roster.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 #define COLUMN(kind, type, field)                                             \
     {                                                                         \
@@ -151,6 +152,8 @@ void record_free(enum record_kind kind, void *record)
     }
     if (kind == RECORD_GROUP) {
         roster_free(((struct record_group *)record)->roster);
+    } else if (kind == RECORD_ITEM) {
+        free(((struct record_item *)record)->served_path);
     }
     free(record);
 }
@@ -175,6 +178,11 @@ void *record_copy(enum record_kind kind, const void *record)
     }
     if (kind == RECORD_GROUP && ((struct record_group *)copy)->roster != NULL) {
         roster_share(((struct record_group *)copy)->roster);
+    }
+    if (kind == RECORD_ITEM) {
+        struct record_item *item = copy;
+
+        item->served_path = mem_strdup(item->served_path);
     }
     return copy;
 }
@@ -276,6 +284,16 @@ void record_lend_blob(struct record_blob *at, const struct record_blob *from)
 {
     *at = *from;
     at->is_lent = true;
+}
+
+/* A single file's manifest has parts only from 512 GiB on. It is then listed
+ * without its path. */
+void record_set_served_path(struct record_item *i, const uint8_t *info,
+                            size_t size)
+{
+    if (!i->is_directory && i->parts.size == 0) {
+        i->served_path = manifest_listed_path(info, size);
+    }
 }
 
 void record_drop_blob(struct record_blob *at)

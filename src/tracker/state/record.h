@@ -135,6 +135,8 @@ struct record_item {
     int64_t is_directory, files;
     int64_t piece_length;
     int64_t pieces;
+    /* manifest_listed_path(), or NULL. No column: it follows from `info`. */
+    char *served_path;
     struct record_blob info;   /* in memory only until it is stored */
     struct record_blob layers; /* the same */
     struct record_blob parts;  /* or, of a long manifest, the hashes of its
@@ -239,6 +241,10 @@ void record_set_blob(struct record_blob *at, const void *data, size_t size);
  * have to stay as long as `at` or until record_drop_blob(). For megabytes that
  * are only on their way to the store. */
 void record_lend_blob(struct record_blob *at, const struct record_blob *from);
+
+/* Set the item's `served_path` from what its column `info` holds. */
+void record_set_served_path(struct record_item *i, const uint8_t *info,
+                            size_t size);
 
 /* Forget the data, keep the size. */
 void record_drop_blob(struct record_blob *at);

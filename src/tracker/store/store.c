@@ -251,6 +251,9 @@ static void write_load(struct buf *b, const struct record_table *t)
         }
         buf_printf(b, c->stored_only ? "length(%s)" : "%s", c->name);
     }
+    if (t == record_table(RECORD_ITEM)) { /* for the served path */
+        buf_append_text(b, ", CASE WHEN NOT is_directory THEN info END");
+    }
     buf_printf(b, " FROM %s", t->name);
 }
 
@@ -503,6 +506,12 @@ static int load_row(struct store *s, sqlite3_stmt *q, enum record_kind kind,
             record_free(kind, record);
             return rv;
         }
+    }
+    if (kind == RECORD_ITEM) {
+        const uint8_t *info = sqlite3_column_blob(q, (int)i);
+
+        record_set_served_path(record, info,
+                               (size_t)sqlite3_column_bytes(q, (int)i));
     }
     registry_load(r, kind, record);
     return 0;

@@ -29,7 +29,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
 #include "util/spelling.h"
 #include "util/text.h"
 
@@ -391,7 +391,7 @@ static void choose_typed_file(struct ui *ui, const char *group,
                               const char *typed)
 {
     char *item = mem_strndup(typed, strcspn(typed, "/"));
-    char *flat = name_fold_flat(typed);
+    char *flat = name_escape_flat(typed);
     const struct row_file *f;
     const char *name = typed;
 

@@ -107,7 +107,7 @@ void form_directory_details(struct ui *ui)
         directory_leave(ui);
         return;
     }
-    title = spelling_shown(row->directory->row->path);
+    title = spelling_shown(row->directory->prefix);
     text = directory_describe(row);
     form_message(ui, title, text);
     free(text);

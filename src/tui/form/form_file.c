@@ -76,29 +76,17 @@ static void keep_served_path(struct command *c)
     c->names = mem_strdup(c->name);
 }
 
-/* No hidden name is served. */
-static bool may_be_served(const struct main_item *row)
-{
-    return row->is_nested ||
-           (row->name[0] != '.' && dirtree_can_fold(row->name));
-}
-
-/* A served file lands in its directory, also if it is alone there and so is
- * listed flat. One that is here already is resumed or updated where it lies. */
+/* A served file lands in its directory. One that is here already is resumed or
+ * updated where it lies. */
 static bool goes_into_tree(const struct main_item *row, bool is_copy)
 {
-    return row != NULL && may_be_served(row) && !main_item_is_folder(row) &&
+    return row != NULL && row->path != NULL && !main_item_is_folder(row) &&
            (is_copy || row->transfer == NULL);
 }
 
 static void want_directory(struct wanted *w, const struct main_item *row)
 {
-    const char *path = row->directory->row->path;
-    struct command *c = want_row(w, row);
-
-    free(c->name);
-    c->name = mem_strndup(path, strlen(path) - 1);
-    c->text = mem_strdup(row->directory->prefix);
+    want_row(w, row)->text = mem_strdup(row->directory->prefix);
 }
 
 static void want(struct ui *ui, struct wanted *w, const struct selection *at)

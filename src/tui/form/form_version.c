@@ -486,7 +486,7 @@ void form_follow(struct ui *ui, struct command *c)
     if (f != NULL && !f->is_directory && !f->continues_copy && !has_own_rule &&
         !version_is_behind(f) && ui->view_id == VIEW_MAIN &&
         directory_is_open(ui)) {
-        follow_path(ui, ui->main->directory.path);
+        follow_path(ui, ui->main->directory.prefix);
     } else {
         follow_item(ui, c);
     }
@@ -496,8 +496,8 @@ void form_follow_directory(struct ui *ui)
 {
     const struct main_item *row = directory_chosen(ui);
 
-    follow_path(ui, row->leads_up ? ui->main->directory.path
-                                  : row->directory->row->path);
+    follow_path(ui, row->leads_up ? ui->main->directory.prefix
+                                  : row->directory->prefix);
 }
 
 static bool on_follows(struct ui *ui, struct dialog *d, int button)

@@ -26,7 +26,7 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/path_tree.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -102,7 +102,7 @@ static void count_files(const struct ui *ui, struct pane_title *t)
     }
 }
 
-static void name_folder(const struct ui *ui, struct pane_title *t)
+static void path_treeer(const struct ui *ui, struct pane_title *t)
 {
     const struct main_folder *f = &ui->main->folder;
     char sign[5] = "";
@@ -120,7 +120,7 @@ static void name_folder(const struct ui *ui, struct pane_title *t)
 /* After the group, or after "new since Monday". */
 static void name_directory(const struct ui *ui, struct pane_title *t)
 {
-    const char *path = ui->main->directory.path;
+    const char *path = ui->main->directory.prefix;
     const size_t used = strlen(t->more);
     char sign[5] = "";
 
@@ -148,7 +148,7 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
         snprintf(t->more, sizeof(t->more), "%s", rows_group_title(g));
     }
     if (main_state_is_inside(ui)) {
-        name_folder(ui, t);
+        path_treeer(ui, t);
     } else if (directory_is_open(ui)) {
         name_directory(ui, t);
     }
@@ -768,7 +768,7 @@ static bool is_just_below_group(const struct ui *ui)
     const struct main_view *v = ui->main;
 
     if (directory_is_open(ui)) {
-        return !v->news.is_chosen && name_fold_parent(v->directory.prefix) == 0;
+        return !v->news.is_chosen && path_tree_parent(v->directory.prefix) == 0;
     }
     return v->folder.path[0] == '\0' && v->directory.prefix == NULL &&
            text_equal(v->folder.item.group, v->group);

@@ -10,7 +10,7 @@
 
 #include "msgq/command.h"
 #include "msgq/event.h"
-#include "msgq/rows_fold.h"
+#include "msgq/rows_tree.h"
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
@@ -170,6 +170,14 @@ static char *describe_origin(const struct row_file *f, int width)
     return details;
 }
 
+/* A namesake keeps the label that tells it apart. */
+static const char *path_or_label(const struct row_file *f)
+{
+    return f->served_path != NULL && text_equal(f->name, f->item_name)
+               ? f->served_path
+               : f->name;
+}
+
 static void add_item(struct rows *list, struct row_file *f, int width)
 {
     const bool is_part =
@@ -185,17 +193,17 @@ static void add_item(struct rows *list, struct row_file *f, int width)
     if (f->copies + f->copies_off > 0) { /* else perhaps nobody counts */
         answer_add_detail(&details, describe_copies(f));
     }
-    add_entry(list, spelling_shown(f->name), details);
+    add_entry(list, spelling_shown(path_or_label(f)), details);
     if (f->state == TRANSFER_NONE) { /* no note is to say it again */
         f->has_update = false;
     }
 }
 
 static void add_directory(struct rows *list, const struct rows *files,
-                          const struct name_fold_entry *e, int width)
+                          const struct path_tree_entry *e, int width)
 {
-    const struct row_file sum = rows_fold_sum(files, e);
-    char *name = name_fold_label(rows_fold_name(&files->files[e->members[0]]),
+    const struct row_file sum = rows_tree_sum(files, e);
+    char *name = path_tree_label(rows_tree_path(&files->files[e->members[0]]),
                                  0, e->end);
     char *details = describe_origin(&sum, width);
 
@@ -212,14 +220,14 @@ static void add_directory(struct rows *list, const struct rows *files,
 }
 
 /* Of the sizes, which are aligned where lines are not wrapped. */
-static int measure_sizes(const struct rows *files, const struct name_fold *top)
+static int measure_sizes(const struct rows *files, const struct path_tree *top)
 {
     char size[UNITS_TEXT];
     int width = 0;
 
     for (size_t i = 0; prose_columns(1) >= ANSWER_WIDE && i < top->count; i++) {
         const int length = (int)strlen(
-            units_size(rows_fold_sum(files, &top->entries[i]).size, size));
+            units_size(rows_tree_sum(files, &top->entries[i]).size, size));
 
         width = length > width ? length : width;
     }
@@ -230,25 +238,25 @@ void answer_word_files(struct answer *a)
 {
     struct rows *files = &a->reply->rows, list;
     char size[UNITS_TEXT];
-    struct name_fold top;
+    struct path_tree top;
     uint64_t sum = 0;
     int width;
 
     rows_sort(files, "name");
-    rows_fold(&top, files, "");
+    rows_tree(&top, files, "");
     width = measure_sizes(files, &top);
     rows_init(&list, ROWS_FIELDS);
     for (size_t i = 0; i < top.count; i++) {
-        const struct name_fold_entry *e = &top.entries[i];
+        const struct path_tree_entry *e = &top.entries[i];
 
         if (e->end != 0) {
             add_directory(&list, files, e, width);
         } else {
             add_item(&list, &files->files[e->members[0]], width);
         }
-        sum += rows_fold_sum(files, e).size;
+        sum += rows_tree_sum(files, e).size;
     }
-    name_fold_close(&top);
+    path_tree_close(&top);
     if (list.count == 0) {
         SAY(a, _("Nothing is shared in *%s* yet.\n"), a->command->group);
     } else {
@@ -313,7 +321,8 @@ void plainanswer_found(struct plainanswer *run, const struct rows *rows,
 
     for (size_t i = 0; i < rows->count; i++) {
         const struct row_file *f = &rows->files[i];
-        char *path = mem_printf("%s%s", f->name, f->is_directory ? "/" : "");
+        char *path =
+            mem_printf("%s%s", path_or_label(f), f->is_directory ? "/" : "");
         char *name = spelling_escaped(path), size[UNITS_TEXT];
         char *details =
             mem_printf(_("%s from %s in %s"), units_size(f->size, size),

@@ -12,7 +12,7 @@
 
 #include "msgq/event.h"
 #include "msgq/link.h"
-#include "msgq/rows_fold.h"
+#include "msgq/rows_tree.h"
 #include "msgq/rows_version.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
@@ -20,6 +20,7 @@
 #include "tui/ui/argument.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum { SHELLTAB_S = 3 /* a silent tracker costs the engine 2 */ };
@@ -140,43 +141,28 @@ static void offer_commands(const struct shelltab *t, const char *first)
     }
 }
 
-/* The word for the entry `e` of `directory`, whose prefix has `from` bytes. */
-static char *entry_word(const struct rows *files,
-                        const struct name_fold_entry *e, const char *directory,
-                        size_t from)
-{
-    const struct row_file *f = &files->files[e->members[0]];
-    const char *name = rows_fold_name(f);
-
-    if (strchr(directory, '/') == NULL) {
-        return e->end != 0 ? mem_strndup(name, e->end) : f->name;
-    }
-    return e->end != 0 ? mem_printf("%s%s/", directory,
-                                    name_fold_label(name, from, e->end))
-                       : mem_printf("%s%s", directory, name + from);
-}
-
-/* Offer the entries of `directory`: a prefix, or a path with a last slash. A
- * shell would put a space after a single offer, so a directory that is the only
- * match is entered. */
+/* Offer the entries of the directory `prefix`. A shell would put a space after
+ * a single offer, so a directory that is the only match is entered. */
 static void offer_directory(const struct shelltab *t, const struct rows *files,
-                            const char *directory)
+                            const char *prefix)
 {
-    const char *prefix = name_fold_flat(directory), *typed = t->typed + t->kept;
+    const char *typed = t->typed + t->kept;
     bool has_directory = false;
-    struct name_fold fold;
+    struct path_tree tree;
     size_t count = 0;
     char **words;
 
-    rows_fold(&fold, files, prefix);
-    words = mem_calloc(fold.count, sizeof *words);
-    for (size_t i = 0; i < fold.count; i++) {
-        char *word =
-            entry_word(files, &fold.entries[i], directory, strlen(prefix));
+    rows_tree(&tree, files, prefix);
+    words = mem_calloc(tree.count, sizeof *words);
+    for (size_t i = 0; i < tree.count; i++) {
+        const struct path_tree_entry *e = &tree.entries[i];
+        const struct row_file *f = &files->files[e->members[0]];
+        const char *word = f->served_path != NULL ? f->served_path : f->name;
 
         if (strncmp(word, typed, strlen(typed)) == 0) {
-            words[count++] = word;
-            has_directory |= fold.entries[i].end != 0;
+            words[count++] =
+                mem_strndup(word, e->end != 0 ? e->end : strlen(word));
+            has_directory |= e->end != 0;
         }
     }
     if (count == 1 && has_directory) {
@@ -188,19 +174,21 @@ static void offer_directory(const struct shelltab *t, const struct rows *files,
     }
 }
 
-/* A list does not tell whether "a--b" is served as a/b, and that path finds no
- * other item. So paths are offered only to a user who has begun to type one. */
+/* A served file is offered by its name only to a user who has begun to type
+ * AUTHOR/NAME or a flat name. */
 static void offer_files(const struct shelltab *t, const struct rows *files)
 {
     const char *typed = t->typed + t->kept, *slash = strrchr(typed, '/');
+    const bool may_be_name =
+        slash != NULL || strstr(typed, NAME_ESCAPE_SLASH) != NULL;
 
-    if (slash == NULL) {
-        offer_directory(t, files, mem_strndup(typed, name_fold_parent(typed)));
-        return;
-    }
-    offer_directory(t, files, mem_strndup(typed, (size_t)(slash + 1 - typed)));
-    for (size_t i = 0; i < files->count; i++) { /* AUTHOR/NAME */
-        offer_operand(t, files->files[i].name);
+    offer_directory(
+        t, files,
+        mem_strndup(typed, slash != NULL ? (size_t)(slash + 1 - typed) : 0));
+    for (size_t i = 0; may_be_name && i < files->count; i++) {
+        if (slash != NULL || files->files[i].served_path != NULL) {
+            offer_operand(t, files->files[i].name);
+        }
     }
 }
 

@@ -9,11 +9,12 @@
 
 #include "tui/ui/directory_rows.h"
 #include "tui/ui/dirtree.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/path_tree.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -52,21 +53,27 @@ static bool is_below(const struct main_directory *d,
     return d->prefix == NULL || dirtree_is_within(node, d->node);
 }
 
-/* The open directory's own name must not make every row match. */
-static bool has_text(const struct main_directory *d, const char *name,
-                     const char *text)
+/* The open directory's own name must not make every row match. At the top, a
+ * flat name and a namesake's author match too. */
+static bool has_text(const struct main_directory *d,
+                     const struct main_item *row, const char *text)
 {
-    return list_matches(
-        d->prefix != NULL ? directory_rows_own_name(name) + d->length : name,
-        text);
+    if (row->path != NULL && list_matches(row->path + d->length, text)) {
+        return true;
+    }
+    return d->prefix == NULL && list_matches(row->name, text);
 }
 
-static bool passes_filter(const struct main_view *v, const char *name)
+static bool passes_filter(const struct main_view *v,
+                          const struct main_item *row)
 {
-    const struct main_directory *d = &v->directory;
+    return v->t.filter == NULL || has_text(&v->directory, row, v->t.filter);
+}
 
-    return v->t.filter == NULL || has_text(d, name, v->t.filter) ||
-           (d->flat_filter != NULL && has_text(d, name, d->flat_filter));
+static const struct main_item *row_of(const struct main_view *v,
+                                      const struct dirtree_node *node)
+{
+    return &v->items.slots[v->items.directories_at + node->row->number];
 }
 
 void directory_sift(const struct ui *ui, const void *row,
@@ -74,7 +81,7 @@ void directory_sift(const struct ui *ui, const void *row,
 {
     const struct main_view *v = ui->main;
     const struct main_item *item = row;
-    const struct dirtree_node *parent;
+    const struct dirtree_node *parent = item->within;
 
     if (main_state_is_inside(ui)) {
         slot->matches =
@@ -89,35 +96,33 @@ void directory_sift(const struct ui *ui, const void *row,
         slot->is_outside = true;
         return;
     }
-    parent = dirtree_directory(item->within);
     slot->is_outside = parent != NULL && parent->length > v->directory.length;
-    slot->matches = passes_filter(v, item->name);
+    slot->matches = passes_filter(v, item);
     slot->is_folded = slot->matches && slot->is_outside &&
-                      passes_filter(v, parent->row->file.name);
+                      passes_filter(v, row_of(v, parent));
 }
 
-/* The path of `row` from the directory `d`. */
+/* The path of `row` from the directory `d`. A namesake gets its author too. */
 static const char *path_from(const struct main_directory *d,
                              const struct main_item *row,
                              char out[DIRECTORY_LABEL])
 {
-    const struct dirtree_node *parent = dirtree_directory(row->within);
     const bool hides_namesakes = row->file != NULL &&
                                  row->file->hides_namesakes &&
                                  row->file->item_name != NULL;
     const char *name = hides_namesakes ? row->file->item_name : row->name;
-    const char *own = directory_rows_own_name(name), *between = "";
-    size_t cut = d->length;
+    const char *path = main_item_path(row), *slash = strchr(name, '/');
 
-    if (row->within == NULL) {
+    if (path == NULL) {
         return name;
     }
-    if (parent != NULL && parent->length > d->length) {
-        between = parent->row->path + (d->path != NULL ? strlen(d->path) : 0);
-        cut = parent->length;
+    path += d->prefix != NULL && path_tree_is_below(path, d->prefix) ? d->length
+                                                                     : 0;
+    if (slash == NULL || row->directory != NULL) {
+        return path;
     }
-    (void)snprintf(out, DIRECTORY_LABEL, "%.*s%s%s", (int)(own - name), name,
-                   between, own + cut);
+    (void)snprintf(out, DIRECTORY_LABEL, "%s (%.*s)", path, (int)(slash - name),
+                   name);
     return out;
 }
 
@@ -130,8 +135,8 @@ const char *directory_label(const struct ui *ui, const struct main_item *row,
 const char *directory_path(const struct main_item *row,
                            char out[DIRECTORY_LABEL])
 {
-    return row->is_nested ? path_from(&(struct main_directory){0}, row, out)
-                          : row->name;
+    return row->path != NULL ? path_from(&(struct main_directory){0}, row, out)
+                             : row->name;
 }
 
 void directory_list(const struct ui *ui, const struct dirtree_node *node,
@@ -212,7 +217,7 @@ static void reveal(struct main_view *v, const struct dirtree_node *parent)
     v->directory.node = parent;
 }
 
-/* The chosen row may lie in a subdirectory: a second file has joined it, or the
+/* The chosen row may lie in a subdirectory: its path has become known, or the
  * filter that found it has ended. Then the cursor moves to that subdirectory,
  * unless the row was asked for by name or its details are open. */
 static void keep_cursor(const struct ui *ui)
@@ -221,14 +226,16 @@ static void keep_cursor(const struct ui *ui)
     struct main_directory *d = &v->directory;
     struct table *t = &v->t.table[MAIN_FILES];
     const struct dirtree_node *parent;
-    const char *name;
+    const char *name, *path;
 
     if (t->key == NULL || v->group == NULL || text_equal(t->key, TABLES_UP)) {
         return;
     }
     name = v->news.is_chosen ? strchr(t->key, '\n') + 1 : t->key;
-    parent =
-        dirtree_find(v->items.tree, v->group, directory_rows_own_name(name));
+    /* A directory's key is its path and a newline. */
+    path =
+        strchr(name, '\n') != NULL ? name : itemname_path(ui, v->group, name);
+    parent = path != NULL ? dirtree_find(v->items.tree, v->group, path) : NULL;
     if (d->reveals || (ui->view_id == VIEW_DETAIL && v->t.filter == NULL)) {
         reveal(v, parent);
         return;
@@ -241,17 +248,6 @@ static void keep_cursor(const struct ui *ui)
     }
     free(t->key);
     t->key = key_of(v, parent);
-}
-
-/* A typed path finds the names that have separators for its slashes. */
-static void flatten_filter(struct main_view *v)
-{
-    const char *filter = v->t.filter;
-
-    free(v->directory.flat_filter);
-    v->directory.flat_filter = filter != NULL && strchr(filter, '/') != NULL
-                                   ? name_fold_flat(filter)
-                                   : NULL;
 }
 
 struct rowlist_source directory_source(const struct ui *ui)
@@ -275,7 +271,6 @@ struct rowlist_source directory_source(const struct ui *ui)
         main_state_set_directory(v, NULL, NULL);
     }
     d->reveals = false;
-    flatten_filter(v);
     return main_items_source(&v->items);
 }
 
@@ -322,7 +317,7 @@ bool directory_leave(struct ui *ui)
         return false;
     }
     above = mem_strndup(d->prefix, was_found ? d->filter_length
-                                             : name_fold_parent(d->prefix));
+                                             : path_tree_parent(d->prefix));
     if (d->node != NULL && d->node->row != NULL) {
         key = key_of(v, d->node);
     }
@@ -354,7 +349,7 @@ bool directory_find(struct ui *ui, const char *text, int step)
     }
     for (size_t n = 0; (row = row_in_order(ui, n)) != NULL; n++) {
         if (rowlist_slot(list_of(ui), row)->is_folded &&
-            has_text(&v->directory, row->name, text)) {
+            has_text(&v->directory, row, text)) {
             char *key = main_state_file_key(row);
 
             v->t.focus = MAIN_FILES;
@@ -410,8 +405,7 @@ bool directory_has_mark_above(const struct ui *ui, const struct main_item *row)
 {
     const size_t first = ui->main->items.directories_at;
 
-    for (const struct dirtree_node *n = dirtree_directory(row->within);
-         n != NULL; n = n->parent) {
+    for (const struct dirtree_node *n = row->within; n != NULL; n = n->parent) {
         if (is_marked(&list_of(ui)->slots[first + n->row->number])) {
             return true;
         }

@@ -2,7 +2,7 @@
 /* directory: walking through served directories in the main view.
  *
  * A served file is an item of its own, and a directory is only a prefix that
- * several names share (name_fold.h). All items and directories stay in one
+ * their paths share (path_tree.h). All items and directories stay in one
  * sorted list. Opening a directory changes which rows are listed, and so sorts
  * nothing and asks the engine nothing.
  */

@@ -10,13 +10,6 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/version.h"
 
-const char *directory_rows_own_name(const char *name)
-{
-    const char *slash = strrchr(name, '/');
-
-    return slash != NULL ? slash + 1 : name;
-}
-
 /* ---- From the items to the tree ----------------------------------------- */
 
 static uint32_t count_files_here(const struct main_item *item)
@@ -54,13 +47,10 @@ static struct dirtree_item weigh_item(const struct main_item *item)
 static void put_item(struct main_items *l, size_t slot)
 {
     const struct main_item *item = &l->slots[slot];
-    struct dirtree_name name = {.group = item->group};
+    struct dirtree_name name = {.group = item->group, .path = item->path};
     struct dirtree_item weight;
 
-    if (item->name != NULL) {
-        name.name = directory_rows_own_name(item->name);
-    }
-    if (name.name == NULL || !dirtree_can_fold(name.name)) {
+    if (item->path == NULL || strchr(item->path, '/') == NULL) {
         dirtree_remove(l->tree, slot);
         return;
     }
@@ -77,13 +67,8 @@ static void put_item(struct main_items *l, size_t slot)
 static void place(struct main_items *l, size_t slot, struct main_item item,
                   const struct dirtree_node *within)
 {
-    const struct dirtree_node *parent = dirtree_directory(within);
-
     item.within = within;
-    item.is_nested = parent != NULL;
-    item.label = parent != NULL
-                     ? directory_rows_own_name(item.name) + parent->length
-                     : item.name;
+    item.is_nested = within != NULL;
     main_items_set(l, slot, item);
 }
 

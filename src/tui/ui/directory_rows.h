@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* directory_rows: folds the main view's items into directories, and keeps a row
+/* directory_rows: sorts the main view's items into directories, and keeps a row
  * for each directory in the slots after theirs. */
 #ifndef P2P_TUI_DIRECTORY_ROWS_H
 #define P2P_TUI_DIRECTORY_ROWS_H
@@ -11,8 +11,5 @@ void directory_rows_update(struct main_view *v);
 
 /* Add or remove the row "..", which leads out of the open directory. */
 void directory_rows_set_up(struct main_view *v);
-
-/* Returns an item's name without the "bob/" that tells it from a namesake. */
-const char *directory_rows_own_name(const char *name);
 
 #endif /* P2P_TUI_DIRECTORY_ROWS_H */

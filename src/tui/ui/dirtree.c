@@ -9,15 +9,12 @@
 
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/path_tree.h"
 #include "util/text.h"
 
-enum {
-    /* Members choose the names, and each may have 80 prefixes. Beyond this
-     * number of nodes, further names stay flat. */
-    DIRTREE_NODES_MAX = 500000,
-    DIRTREE_SEPARATOR = sizeof NAME_FOLD_SEPARATOR - 1,
-};
+/* Members choose the paths, and each may be 64 deep. Beyond this number of
+ * nodes, files are listed in the nearest directory that has one. */
+enum { DIRTREE_NODES_MAX = 500000 };
 
 struct dirtree_member {
     struct dirtree_node *within; /* NULL: the slot has no item here */
@@ -57,7 +54,6 @@ static void push(struct dirtree_numbers *l, size_t number)
 static void free_row(struct dirtree_row *row)
 {
     if (row != NULL) {
-        free(row->path);
         free(row->file.name);
         free(row->transfer);
         free(row);
@@ -97,9 +93,9 @@ void dirtree_free(struct dirtree *t)
 
 /* ---- Nodes -------------------------------------------------------------- */
 
-static void set_key(struct dirtree *t, const char *group, const char *name)
+static void set_key(struct dirtree *t, const char *group, const char *path)
 {
-    const size_t name_size = strlen(name) + 1;
+    const size_t name_size = strlen(path) + 1;
 
     t->name_at = strlen(group) + 1;
     if (t->name_at + name_size > t->key_room) {
@@ -107,10 +103,10 @@ static void set_key(struct dirtree *t, const char *group, const char *name)
         t->key = mem_resize(t->key, t->key_room, 1);
     }
     memcpy(t->key, group, t->name_at);
-    memcpy(t->key + t->name_at, name, name_size);
+    memcpy(t->key + t->name_at, path, name_size);
 }
 
-/* The node for the first `length` bytes of the key's name, or NULL. */
+/* The node for the first `length` bytes of the key's path, or NULL. */
 static struct dirtree_node *get_node(const struct dirtree *t, size_t length)
 {
     return map_get(t->nodes, t->key, t->name_at + length);
@@ -129,18 +125,18 @@ static struct dirtree_node *add_node(struct dirtree *t,
     return n;
 }
 
-/* Returns the node of the longest prefix of `name`, which is made if needed. */
+/* Returns the node of the longest prefix of `path`, which is made if needed. */
 static struct dirtree_node *make_nodes(struct dirtree *t, const char *group,
-                                       const char *name)
+                                       const char *path)
 {
     struct dirtree_node *within;
 
-    set_key(t, group, name);
-    within = get_node(t, name_fold_parent(name));
+    set_key(t, group, path);
+    within = get_node(t, path_tree_parent(path));
     if (within != NULL) {
         return within;
     }
-    for (size_t end = 0; (end = name_fold_cut(name, end)) != 0;) {
+    for (size_t end = 0; (end = path_tree_cut(path, end)) != 0;) {
         struct dirtree_node *n = get_node(t, end);
 
         if (n == NULL && map_count(t->nodes) >= DIRTREE_NODES_MAX) {
@@ -159,12 +155,12 @@ const struct dirtree_node *dirtree_node(struct dirtree *t, const char *group,
 }
 
 const struct dirtree_node *dirtree_find(struct dirtree *t, const char *group,
-                                        const char *name)
+                                        const char *path)
 {
     const struct dirtree_node *found = NULL;
 
-    set_key(t, group, name);
-    for (size_t end = 0; (end = name_fold_cut(name, end)) != 0;) {
+    set_key(t, group, path);
+    for (size_t end = 0; (end = path_tree_cut(path, end)) != 0;) {
         const struct dirtree_node *n = get_node(t, end);
 
         if (n == NULL || n->row == NULL) {
@@ -173,14 +169,6 @@ const struct dirtree_node *dirtree_find(struct dirtree *t, const char *group,
         found = n;
     }
     return found;
-}
-
-const struct dirtree_node *dirtree_directory(const struct dirtree_node *node)
-{
-    while (node != NULL && node->totals.items < NAME_FOLD_LEAST) {
-        node = node->parent;
-    }
-    return node;
 }
 
 bool dirtree_is_within(const struct dirtree_node *node,
@@ -194,21 +182,6 @@ bool dirtree_is_within(const struct dirtree_node *node,
 
 /* ---- Items -------------------------------------------------------------- */
 
-bool dirtree_can_fold(const char *name)
-{
-    return name_fold_cut(name, 0) != 0;
-}
-
-/* A lone item moves when its node becomes a directory, or ceases to be one. */
-static void note_lone_item(struct dirtree *t, const struct dirtree_node *n)
-{
-    _Static_assert(NAME_FOLD_LEAST == 2, "`slots` can name only one item");
-
-    if (n->totals.items == 1) {
-        push(&t->moved, n->slots);
-    }
-}
-
 static void touch(struct dirtree *t, struct dirtree_node *n)
 {
     if (n->is_changed) {
@@ -221,7 +194,6 @@ static void touch(struct dirtree *t, struct dirtree_node *n)
     }
     t->changed[t->changed_count++] = n;
     n->is_changed = true;
-    note_lone_item(t, n);
 }
 
 /* `sign` is 1 or -1. The totals are unsigned, and wrap back exactly. */
@@ -250,7 +222,6 @@ static void count_member(struct dirtree *t, size_t slot, int sign)
     for (struct dirtree_node *n = m->within; n != NULL; n = n->parent) {
         touch(t, n);
         add_to_totals(&n->totals, &m->item, sign);
-        n->slots ^= slot;
     }
 }
 
@@ -280,7 +251,7 @@ void dirtree_put(struct dirtree *t, size_t slot,
                  const struct dirtree_name *name,
                  const struct dirtree_item *item)
 {
-    struct dirtree_node *within = make_nodes(t, name->group, name->name);
+    struct dirtree_node *within = make_nodes(t, name->group, name->path);
 
     dirtree_remove(t, slot);
     if (slot >= t->member_count) {
@@ -350,6 +321,7 @@ static void fill_row(struct dirtree_node *n)
 
     n->row->file = (struct row_file){.group = n->group,
                                      .name = name,
+                                     .served_path = name,
                                      .publisher = n->publisher,
                                      .time = n->time,
                                      .size = sum->size,
@@ -370,32 +342,27 @@ static void add_row(struct dirtree *t, struct dirtree_node *n)
     n->row = mem_calloc(1, sizeof *n->row);
     n->row->number =
         unused->count > 0 ? unused->all[--unused->count] : ++t->last_row;
-    n->row->path = name_fold_unfold(n->prefix);
-    n->row->file.name = mem_strndup(n->prefix, n->length - DIRTREE_SEPARATOR);
+    n->row->file.name = mem_strndup(n->prefix, n->length - 1);
 }
 
 static void settle_node(struct dirtree *t, struct dirtree_node *n,
                         const struct dirtree_listener *l)
 {
     n->is_changed = false;
-    note_lone_item(t, n);
-    if (n->totals.items >= NAME_FOLD_LEAST) {
+    if (n->totals.items > 0) {
         if (n->row == NULL) {
             add_row(t, n);
         }
         fill_row(n);
         l->on_row(l->arg, n->row->number, n);
-    } else if (n->row != NULL) {
+        return;
+    }
+    if (n->row != NULL) {
         l->on_row(l->arg, n->row->number, NULL);
         push(&t->free_rows, n->row->number);
-        free_row(n->row);
-        n->row = NULL;
     }
-    if (n->totals.items == 0) {
-        const size_t key_length = (size_t)(n->prefix - n->group) + n->length;
-
-        free_node(map_remove(t->nodes, n->group, key_length));
-    }
+    free_node(map_remove(t->nodes, n->group,
+                         (size_t)(n->prefix - n->group) + n->length));
 }
 
 void dirtree_touch_rows(struct dirtree *t)

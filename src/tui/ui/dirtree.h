@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* dirtree: the directories that the names of a list fold into (name_fold.h),
- * with the totals of each. A change to one item costs as much as its depth, so
- * that a list of 200,000 can follow a download. No I/O.
+/* dirtree: the directories of a list's served paths (path_tree.h), with the
+ * totals of each. A change to one item costs as much as its depth, so that a
+ * list of 200,000 can follow a download. No I/O.
  *
- * Every prefix of a name has a node. A node that enough items share is a
- * directory, and has a row for the list. Items are identified by their slot.
+ * Each directory is a node, and has a row for the list. Items are identified by
+ * their slot.
  */
 #ifndef P2P_TUI_DIRTREE_H
 #define P2P_TUI_DIRTREE_H
@@ -34,44 +34,38 @@ struct dirtree_totals {
 /* A directory in the form of a folder's rows. */
 struct dirtree_row {
     size_t number;                 /* from 1; unique among the present rows */
-    char *path;                    /* "raw/2026/" */
-    struct row_file file;          /* its name is "raw--2026" */
+    struct row_file file;          /* its name is "raw/2026" */
     struct row_transfer *transfer; /* NULL unless data is moving */
 };
 
 struct dirtree_node {
     struct dirtree_node *parent; /* NULL at the top */
-    struct dirtree_row *row;     /* NULL unless it is a directory */
+    struct dirtree_row *row;     /* NULL until it is settled */
     struct dirtree_totals totals;
     int64_t time;    /* of the newest item that it has had */
     char *publisher; /* NULL if it has had several */
-    size_t slots;    /* those of its items, XORed: it finds a lone one */
     bool is_changed;
     size_t length; /* of `prefix` */
-    char *prefix;  /* "raw--2026--" */
+    char *prefix;  /* "raw/2026/" */
     char group[];
 };
 
 /* Where an item is listed, and who published it when. Borrowed. */
 struct dirtree_name {
-    const char *group, *name, *publisher;
+    const char *group, *path, *publisher;
     int64_t time;
 };
 
 struct dirtree_listener {
     /* The row of that number has changed, or is gone if `node` is NULL. */
     void (*on_row)(void *arg, size_t number, const struct dirtree_node *node);
-    /* The item may be in another directory now. `within` is the node of its
-     * longest prefix. */
+    /* The item has been put, and lies in `within`. */
     void (*on_item)(void *arg, size_t slot, const struct dirtree_node *within);
     void *arg;
 };
 
 struct dirtree *dirtree_new(void);
 void dirtree_free(struct dirtree *t); /* NULL is allowed */
-
-/* Whether `name` has a prefix at all. Other names need not be put. */
-bool dirtree_can_fold(const char *name);
 
 /* Replace or remove the item in `slot`. Nodes and rows are out of date until
  * the next dirtree_settle(). */
@@ -90,12 +84,9 @@ void dirtree_settle(struct dirtree *t, const struct dirtree_listener *l);
 const struct dirtree_node *dirtree_node(struct dirtree *t, const char *group,
                                         const char *prefix);
 
-/* Returns the directory that lists `name`, or NULL for the top. */
+/* Returns the directory that lists `path`, or NULL for the top. */
 const struct dirtree_node *dirtree_find(struct dirtree *t, const char *group,
-                                        const char *name);
-
-/* Returns `node` or the nearest directory above it; NULL for the top. */
-const struct dirtree_node *dirtree_directory(const struct dirtree_node *node);
+                                        const char *path);
 
 /* Whether `node` is `above`, or lies below it. False if either is NULL. */
 bool dirtree_is_within(const struct dirtree_node *node,

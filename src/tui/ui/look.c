@@ -209,7 +209,7 @@ void look_follow(struct ui *ui)
         return;
     }
     if (row->directory != NULL) {
-        l->name = mem_strdup(row->directory->row->path);
+        l->name = mem_strdup(row->directory->prefix);
         rows_init(&l->entries, ROWS_CONTENTS);
         directory_list(ui, row->directory, &l->entries);
         return;

@@ -14,7 +14,7 @@
 #include "tui/ui/ui.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum {
@@ -38,6 +38,28 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
     out->file = model_file(&ui->model, group, name);
     out->transfer = model_transfer(&ui->model, group, name);
     return out->file != NULL || out->transfer != NULL;
+}
+
+/* A copy that is not listed, such as one that is still being published, has its
+ * served path at the end of its path on the disk. */
+const char *main_item_path(const struct main_item *item)
+{
+    const struct row_transfer *t = item->transfer;
+
+    if (item->file != NULL) {
+        return item->file->served_path;
+    }
+    if (t == NULL || t->path == NULL || t->files > 0) {
+        return NULL;
+    }
+    for (const char *at = strchr(t->path, '/'); at != strrchr(t->path, '/');
+         at = strchr(at + 1, '/')) {
+        if (name_escape_is_flat(at + 1, t->item_name != NULL ? t->item_name
+                                                             : t->name)) {
+            return at + 1;
+        }
+    }
+    return NULL;
 }
 
 enum transfer_state main_item_state(const struct main_item *item)
@@ -158,9 +180,11 @@ void main_items_set(struct main_items *l, size_t slot, struct main_item item)
         l->stamps[l->count] = ++l->clock;
     }
     if (item.name != NULL || l->slots[slot].name != NULL) {
-        item.label = item.label != NULL ? item.label : item.name;
+        item.path = main_item_path(&item);
+        item.label = item.path != NULL ? item.path : item.name;
+        item.label += item.within != NULL ? item.within->length : 0;
         l->slots[slot] = item;
-        l->parents[slot] = dirtree_directory(item.within);
+        l->parents[slot] = item.within;
         l->stamps[slot] = ++l->clock;
     }
 }
@@ -525,8 +549,6 @@ void main_state_set_directory(struct main_view *v, const char *group,
 
     mem_set_string(&d->group, prefix != NULL ? group : NULL);
     mem_set_string(&d->prefix, prefix);
-    free(d->path);
-    d->path = d->prefix != NULL ? name_fold_unfold(d->prefix) : NULL;
     d->length = d->prefix != NULL ? strlen(d->prefix) : 0;
     d->node = NULL;
     v->t.table[MAIN_FILES].needs_sifting = true;
@@ -598,7 +620,6 @@ void main_state_free(void *state)
     struct main_view *v = state;
 
     close_directory(v);
-    free(v->directory.flat_filter);
     dirtree_free(v->items.tree);
     rows_close(&v->look.rows);
     rows_close(&v->look.entries);

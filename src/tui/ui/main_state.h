@@ -43,8 +43,10 @@ struct main_item {
     /* Only in the list of files (directory.h). */
     bool is_nested;    /* in a directory or a folder */
     bool leads_up;     /* the ".." of a directory */
-    const char *label; /* the end of `name` that its directory lists */
-    const struct dirtree_node *within;    /* its longest prefix, or NULL */
+    const char *path;  /* main_item_path(), which main_items_set() fills in */
+    const char *label; /* what its directory lists; set likewise */
+    const struct dirtree_node
+        *within; /* the directory that lists it, or NULL */
     const struct dirtree_node *directory; /* that the row stands for, or NULL */
 };
 
@@ -104,11 +106,10 @@ struct main_folder {
 /* The served directory whose rows are listed (directory.h). It stays open when
  * its files vanish, since a list that is sent anew lacks them for a while. */
 struct main_directory {
-    char *group, *prefix, *path;     /* NULL at the top */
+    char *group, *prefix;            /* NULL at the top */
     size_t length;                   /* of `prefix` */
-    const struct dirtree_node *node; /* NULL if no name has the prefix */
-    bool reveals;      /* the next list opens the directory of the chosen row */
-    char *flat_filter; /* the filter with "--" for its slashes, or NULL */
+    const struct dirtree_node *node; /* NULL if no path has the prefix */
+    bool reveals; /* the next list opens the directory of the chosen row */
     /* The filter that found a directory, or NULL; the length of the prefix
      * where it was typed, and of the one that it found. */
     char *filter;
@@ -269,6 +270,9 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
 
 /* The path in its folder, if `f` (or NULL) was found inside one; else NULL. */
 const char *main_found_path(const struct row_file *f);
+
+/* Returns the path of a served file or directory, or NULL. It is borrowed. */
+const char *main_item_path(const struct main_item *item);
 
 /* What is known of an item from either row. */
 enum transfer_state main_item_state(const struct main_item *item);

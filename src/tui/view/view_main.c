@@ -104,6 +104,11 @@ static int compare_by(int column, const struct main_item *a,
     return compare_column(MAIN_BY_AGE, a, b);
 }
 
+static const char *sort_name(const struct main_item *item)
+{
+    return item->path != NULL ? item->path : item->name;
+}
+
 /* The order is total, so that rows do not jump between two drawings. */
 static int compare_items(const void *left, const void *right, int column)
 {
@@ -111,7 +116,8 @@ static int compare_items(const void *left, const void *right, int column)
     int order =
         a->rank != b->rank ? a->rank - b->rank : compare_by(column, a, b);
 
-    order = order != 0 ? order : list_compare_names(a->name, b->name);
+    order = order != 0 ? order : list_compare_names(sort_name(a), sort_name(b));
+    order = order != 0 ? order : text_compare(a->name, b->name);
     order = order != 0 ? order : text_compare(a->group, b->group);
     return order != 0 ? order : (b->directory != NULL) - (a->directory != NULL);
 }
@@ -622,7 +628,7 @@ static const char *copied(const struct ui *ui)
 
     chosen(ui, &at);
     if (at.row != NULL && at.row->directory != NULL) {
-        at.name = at.row->directory->row->path;
+        at.name = at.row->directory->prefix;
     }
     return tables_has_focus(ui, MAIN_GROUPS) ? at.group
            : at.user != NULL                 ? at.user

@@ -125,8 +125,9 @@ def chosen_names(lab: Lab, anna: Client, bob: Client) -> None:
         anna.do('upload_file %s/%s club' % (fill(lab.path('own'), {name: 9}), name))
     wait_for(lambda: len(listed(bob)) == len(names), 'the items')
     check(user.run('get', 'club', 'up/../../x', 'none/').returncode != 0, 'such a name is no path')
-    own = tree(lab.path('own'))
-    check(fetched(lab, user, 'club', 'up') == own, 'the folded names arrive as they are')
+    user.expect(5, 'get', 'club', 'up', 'none/')
+    check(fetched(lab, user, 'club', 'up--') == tree(lab.path('own')),
+          'with their prefix the names arrive as they are')
     check(os.listdir(lab.path('got')) == ['0'] and not os.path.exists(lab.path('x')),
           'and nowhere else')
 
@@ -230,13 +231,13 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
         return converse([user.program[0], '--complete', line], user.home, user.environment,
                         {})[1].split()[1:]
 
-    check(on_terminal('ls') == ['club--y', 'lone--x', 'raw/'], 'ls folds on a terminal')
+    check(on_terminal('ls') == ['club/', 'lone/', 'raw/'], 'ls shows the top on a terminal')
     check(on_terminal('ls', 'raw') == ['2026', 'notes'], 'and enters a directory')
     check('raw--2026--a.csv' in user.expect(0, 'ls').stdout, 'a pipe gets flat names')
     check([(row['name'], row['item_name']) for row in bob.do('contents club raw/2026')]
           == [('a.csv', 'raw--2026--a.csv'), ('b.csv', 'raw--2026--b.csv')], 'contents')
     wait_for(lambda: sorted(offered('raw/')) == ['raw/2026/', 'raw/notes'], 'Tab to offer paths')
-    wait_for(lambda: sorted(offered('ra')) == ['raw--2026--', 'raw--notes'], 'or prefixes')
+    wait_for(lambda: sorted(offered('ra')) == ['raw/2026/', 'raw/notes'], 'also at the top')
     wait_for(lambda: offered('raw--n') == ['raw--notes'], 'and flat names')
     for words in '2026/a', 'RAW/2026/ a.csv', 'raw/*/a.*':
         check([row['name'] for row in user.do('search', words)] == ['raw--2026--a.csv'],

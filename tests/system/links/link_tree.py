@@ -37,8 +37,7 @@ def twins(lab: Lab, anna: Client) -> None:
         anna.do('serve %s twins' % top)
     url = anna.do('link twins --local')['url']
     for path in first + later:
-        meant = path if path != 'c--d' else 'c/d'  # flat URLs stay
-        check(get(url + quote(path)).body.decode() == meant, 'the URL of %.20s' % path)
+        check(get(url + quote(path)).body.decode() == path, 'the URL of %.20s' % path)
     check(sorted(get(url + quote(path)).body.decode() for path in walk(url))
           == sorted(first + later), 'the pages lead to each twin')
     check(get(url + 'a/b?view', BROWSER).status == 200, "a twin's viewer")
@@ -61,10 +60,11 @@ def main() -> None:
         write(Path(lab.path('served', 'raw/later')), 'later')
         anna.do('serve %s club' % lab.path('served'))
 
-        texts = {path: path for path in SERVED[:4] + SERVED[5:7]}
-        texts.update({'album/x': 'folder', 'album--x': 'album/x', 'album--y': 'album/y'})
+        texts = {path: path for path in SERVED[:7]}
+        texts.update({'album/x': 'folder', 'album (anna)/x': 'album/x',
+                      'album (anna)/y': 'album/y'})
         check({path: get(url + quote(path)).body.decode() for path in walk(url)}
-              == {**texts, 'lone--x': 'lone/x'}, 'the pages lead to every file')
+              == texts, 'the pages lead to every file')
         check(rows(url + 'raw/') == ['2026/', 'notes'], 'a directory has a page')
         check(all(get(url + quote(path.replace('/', '--'))).body.decode() == path
                   for path in SERVED), 'flat URLs work')
@@ -77,7 +77,7 @@ def main() -> None:
         check(all(get(url + path + '?view', BROWSER).status == 200
                   for path in ('raw/2026/b.png', 'raw--2026--b.png')), 'the viewer')
         check(zipped(url + 'raw/2026/') == {path: path for path in SERVED[:3]}, "a directory's ZIP")
-        check(zipped(url) == {**texts, 'lone/x': 'lone/x'}, "the group's ZIP")
+        check(zipped(url) == texts, "the group's ZIP")
         twins(lab, anna)
 
 

@@ -282,8 +282,7 @@ static void add_hit(struct news_hits *h, const char *group,
 /* A better fit than those so far empties the list. */
 static bool fits_best(struct news_hits *h, const struct catalog_file *f)
 {
-    const enum search_fit fit =
-        search_pattern_fit_item(h->part, f->name, f->is_directory);
+    const enum search_fit fit = search_pattern_fit_item(h->part, f);
 
     if (fit > h->best) {
         h->best = fit;

@@ -7,7 +7,8 @@
 struct command;
 struct core;
 
-/* `prefix` is the directory's (util/name_fold.h). */
+/* The command names the directory, and `prefix` is its flat one
+ * (catalog_paths.h). A list without paths gives flat names. */
 void servedlist_run(struct core *c, const struct command *command,
                     const char *prefix);
 

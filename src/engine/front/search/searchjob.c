@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/filetree.h"
 #include "wire/ignore.h"
@@ -124,7 +124,7 @@ static enum search_fit fit_listed(const struct search_pattern *p,
                                   const char *name, bool is_directory)
 {
     enum search_fit fit, escaped;
-    char *true_key;
+    char *shown;
 
     for (size_t i = 0; i < sizeof p->whole.hashed / sizeof *p->whole.hashed;
          i++) {
@@ -135,25 +135,28 @@ static enum search_fit fit_listed(const struct search_pattern *p,
     if (strchr(name, '%') == NULL) {
         return fit_name(p, name, is_directory);
     }
-    true_key = spelling_name_key(name);
-    fit = fit_name(p, true_key, is_directory);
+    shown = spelling_shown(name);
+    fit = fit_name(p, shown, is_directory);
     escaped = strchr(p->key, '%') != NULL ? fit_name(p, name, is_directory)
                                           : SEARCH_FIT_NONE;
-    free(true_key);
+    free(shown);
     return fit > escaped ? fit : escaped;
 }
 
-/* No item's name has a slash, so a pattern with one means a served path. */
-enum search_fit search_pattern_fit_item(const struct search_pattern *p,
-                                        const char *name, bool is_directory)
+/* Whether the pattern may match a flat name, although it misses the path. */
+static bool may_be_flat(const struct search_pattern *p)
 {
-    enum search_fit fit = fit_listed(p, name, is_directory);
+    return p->glob != NULL || strpbrk(p->key, "-~") != NULL;
+}
 
-    if (fit == SEARCH_FIT_NONE && p->has_slash && !is_directory) {
-        char *path = name_fold_unfold(name);
+enum search_fit search_pattern_fit_item(const struct search_pattern *p,
+                                        const struct catalog_file *f)
+{
+    enum search_fit fit =
+        f->path != NULL ? fit_listed(p, f->path, false) : SEARCH_FIT_NONE;
 
-        fit = fit_listed(p, path, false);
-        free(path);
+    if (fit == SEARCH_FIT_NONE && (f->path == NULL || may_be_flat(p))) {
+        fit = fit_listed(p, f->name, f->is_directory);
     }
     return fit;
 }

@@ -32,6 +32,7 @@ enum search_fit {
 };
 
 /* One word of the search text: normalised, and as its spelling_outline(). */
+struct catalog_file;
 struct search_word {
     char *key, *outline;
 };
@@ -53,10 +54,9 @@ void search_pattern_init(struct search_pattern *p, const char *text,
                          bool ignores_accents, enum search_mode mode);
 void search_pattern_close(struct search_pattern *p);
 
-/* Returns how well the name of an item in a file list matches. The name may be
- * escaped (a stand-in, name_escape.h). */
+/* Returns how well the name or the served path of a listed item matches. */
 enum search_fit search_pattern_fit_item(const struct search_pattern *p,
-                                        const char *name, bool is_directory);
+                                        const struct catalog_file *f);
 
 /* The copy of the folder that is on this computer. */
 struct searchjob_copy {

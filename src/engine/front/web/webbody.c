@@ -591,7 +591,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
 {
     const struct webroute_item *item = b->route->items[0];
     const struct manifest_file *f = &item->manifest->files[p->first];
-    char *name = webtree_file_name(b->route, p);
+    char *name = webpath_name(item->manifest, p);
     const char *type = webpath_type(name);
     bool is_inline = type != NULL && strcmp(b->request->query, "download") != 0;
     char etag[2 * sizeof f->root + 3] = "\"empty\"";

@@ -18,7 +18,6 @@
 #include "engine/front/web/webviewer.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
 #include "wire/httpreq.h"
 #include "wire/manifest.h"
 
@@ -59,7 +58,7 @@ static void fill_from_group(struct webcontents *c, const struct webroute *r,
         webtree_search(r, search);
         return;
     }
-    c->entries = webtree_list(r, true, &c->count);
+    c->entries = webtree_list(r, &c->count);
     c->page.entries = c->entries;
     c->page.count = c->count;
 }
@@ -149,9 +148,8 @@ bool webcontents_write_viewer(const struct webroute *r,
         const struct webpath folder = webpath_parent(m, file);
 
         page.entries = webpath_list(m, &folder, r->changed[0], &page.count);
-    } else { /* folding would hide an item that the URL names flat */
-        page.entries = webtree_list(
-            r, strstr(v->name, NAME_FOLD_SEPARATOR) == NULL, &page.count);
+    } else {
+        page.entries = webtree_list(r, &page.count);
     }
     is_written = webviewer_write(&page, v, out);
     webpath_free_list(page.entries, page.count);

@@ -185,11 +185,24 @@ char *webpath_component(const struct manifest *m, const struct manifest_file *f,
     return name;
 }
 
+static char *served_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *escaped = name_escape_name(slash != NULL ? slash + 1 : path);
+    char *name = webpath_readable(NULL, escaped, 0, strlen(escaped));
+
+    free(escaped);
+    return name;
+}
+
 char *webpath_name(const struct manifest *m, const struct webpath *p)
 {
     const struct manifest_file top = {.path = m->name,
                                       .true_path = m->true_name};
 
+    if (m->served_path != NULL) {
+        return served_name(m->served_path);
+    }
     return p->length > 0 ? webpath_component(m, &m->files[p->first], p->length)
                          : webpath_component(NULL, &top, strlen(m->name));
 }

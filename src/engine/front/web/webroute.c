@@ -8,13 +8,13 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/link_label.h"
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webpause.h"
 #include "engine/front/web/websource.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
@@ -28,8 +28,9 @@
 #include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/path_tree.h"
 #include "util/spelling.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
@@ -266,6 +267,27 @@ static void find_changed(struct webroute *r)
     }
 }
 
+/* A path from the file list names a file in a ZIP, so it must be the true one.
+ */
+static bool has_true_path(const struct webroute *r,
+                          const struct webroute_item *item)
+{
+    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_get(k, item->listing.hash) : NULL;
+    char *path;
+    bool has;
+
+    if (f == NULL || f->path == NULL) {
+        return true;
+    }
+    path =
+        manifest_listed_path(item->manifest->info, item->manifest->info_size);
+    has = text_equal(path, f->path);
+    free(path);
+    return has;
+}
+
 /* No file leaves before the link has accepted its version. */
 static enum webroute_outcome admit(struct webroute *r)
 {
@@ -273,7 +295,8 @@ static enum webroute_outcome admit(struct webroute *r)
     bool is_admitted = true;
 
     for (size_t i = 0; i < r->item_count; i++) {
-        is_admitted &= s->ops->admits(s->arg, r->id, &r->items[i]->listing,
+        is_admitted &= has_true_path(r, r->items[i]) &&
+                       s->ops->admits(s->arg, r->id, &r->items[i]->listing,
                                       r->items[i]->manifest);
     }
     if (!judge(r)) {
@@ -329,164 +352,27 @@ bool webroute_has_pages(const struct webroute *r)
            top.is_folder;
 }
 
-struct label_search {
-    const struct webroute *route;
-    const struct catalog *catalog;
-    const char *wanted;
-    const struct catalog_file *file;
-    bool has_any, has_own; /* by the same publisher */
-};
-
-/* Also those in another case, which many disks take for the same file. */
-static void visit_namesakes(struct label_search *n, const char *name,
-                            catalog_visitor *visit)
+static bool covers(const void *route, const struct catalog_file *f)
 {
-    char *key = spelling_name_key(name);
-
-    catalog_visit_alike(
-        n->catalog, &(struct spelling_search){.keys = {key, key}}, visit, n);
-    free(key);
+    return is_covered(route, f);
 }
 
-static void note_namesake(void *arg, struct catalog_file *o)
-{
-    struct label_search *n = arg;
-
-    if (o != n->file && is_covered(n->route, o)) {
-        n->has_any = true;
-        n->has_own |= strcmp(o->publisher, n->file->publisher) == 0;
-    }
-}
-
-/* The only item that the link covers with the first or second name of the
- * served `path`, or NULL. `by` may be NULL for any author. */
-static const struct catalog_file *find_served(const struct webroute *r,
-                                              const struct catalog *k,
-                                              const char *path, bool is_second,
-                                              const char *by)
-{
-    char *name = catalog_paths_name(path, is_second);
-    const struct catalog_file *found = NULL;
-    size_t count = 0;
-
-    for (const struct catalog_file *f = catalog_named(k, name); f != NULL;
-         f = catalog_next_named(f)) {
-        if (!f->is_directory && (by == NULL || strcmp(f->by, by) == 0) &&
-            is_covered(r, f)) {
-            found = f;
-            count++;
-        }
-    }
-    free(name);
-    return count == 1 ? found : NULL;
-}
-
-/* Whether pages would show `f` at the real path of another file, as they would
- * show "a--b" at that of "a/b". */
-static bool is_shadowed(const struct webroute *r, const struct catalog *k,
-                        const struct catalog_file *f)
-{
-    char *path = name_fold_unfold(f->name);
-    const bool is = strchr(path, '/') != NULL &&
-                    find_served(r, k, path, true, f->by) != NULL;
-
-    free(path);
-    return is;
-}
-
-/* An item's name in a group's page and ZIP: "zero (alice).txt"; free(). */
 static char *label(const struct webroute *r, const struct catalog *k,
                    const struct catalog_file *f)
 {
-    struct label_search n = {r, k, .file = f};
-    char *name = webpath_readable(NULL, f->name, 0, strlen(f->name)), *out;
-    const char *dot = strrchr(name, '.');
-
-    visit_namesakes(&n, f->name, note_namesake);
-    if (!n.has_any && !is_shadowed(r, k, f)) {
-        return name;
-    }
-    if (dot == NULL || dot == name || f->is_directory ||
-        strchr(dot, '(') != NULL) {
-        dot = name + strlen(name);
-    }
-    out = mem_printf("%.*s (%s)%s", (int)(dot - name), name, f->publisher, dot);
-    if (n.has_own || catalog_named(k, out) != NULL) {
-        free(out);
-        out = mem_printf("%.*s (%s %.8s)%s", (int)(dot - name), name,
-                         f->publisher, f->hash, dot);
-    }
-    free(name);
-    return out;
+    return link_label(&(struct link_items){k, covers, r}, f);
 }
 
-static void note_labelled(void *arg, struct catalog_file *f)
-{
-    struct label_search *n = arg;
-
-    if (n->file == NULL && is_covered(n->route, f)) {
-        char *name = label(n->route, n->catalog, f);
-
-        n->file = strcmp(name, n->wanted) == 0 ? f : NULL;
-        free(name);
-    }
-}
-
-/* The URL's path up to `end`, as a flat name; free(). */
-static char *flat_path(const struct webroute *r, const char *end)
-{
-    char *path = mem_strndup(r->path + 1, (size_t)(end - (r->path + 1)));
-    char *flat = name_fold_flat(path);
-
-    free(path);
-    return flat;
-}
-
-/* The item that the URL's path up to `end` names, or NULL. */
-static const struct catalog_file *find_labelled(const struct webroute *r,
-                                                const struct catalog *k,
-                                                const char *end)
-{
-    char *wanted = flat_path(r, end);
-    const char *open = strrchr(wanted, '(');
-    struct label_search n = {r, k, .wanted = wanted};
-
-    visit_namesakes(&n, wanted, note_labelled);
-    if (open != NULL && open > wanted && strchr(open, ')') != NULL) {
-        char *name = mem_printf("%.*s%s", (int)(open - 1 - wanted), wanted,
-                                strchr(open, ')') + 1);
-
-        visit_namesakes(&n, name, note_labelled);
-        free(name);
-    }
-    free(wanted);
-    return n.file;
-}
-
-/* The item that the URL's whole path names, or NULL. A second name has the hash
- * of its path, so it is a better match than a label. */
-static const struct catalog_file *find_whole(const struct webroute *r,
+/* The item that the first name in the URL's path means, or NULL. */
+static const struct catalog_file *find_first(const struct webroute *r,
                                              const struct catalog *k)
 {
-    const char *path = r->path + 1;
-    const struct catalog_file *f = find_labelled(r, k, path + strlen(path));
-    const struct catalog_file *second =
-        find_served(r, k, path, true, f != NULL ? f->by : NULL);
-
-    if (second != NULL && strchr(path, '/') != NULL) {
-        return second;
-    }
-    f = f != NULL ? f : find_served(r, k, path, false, NULL);
-    return f != NULL ? f : second;
-}
-
-static const struct catalog_file *
-find_folder(const struct webroute *r, const struct catalog *k, const char *end)
-{
+    char *name = mem_strndup(r->path + 1, strcspn(r->path + 1, "/"));
     const struct catalog_file *f =
-        end - r->path <= WEBPAGE_NAME_MAX ? find_labelled(r, k, end) : NULL;
+        link_label_find_flat(&(struct link_items){k, covers, r}, name);
 
-    return f != NULL && f->is_directory ? f : NULL;
+    free(name);
+    return f;
 }
 
 /* The file that the URL's path names, or the folder that it leads into. Sets
@@ -494,21 +380,23 @@ find_folder(const struct webroute *r, const struct catalog *k, const char *end)
 static const struct catalog_file *find_on_path(struct webroute *r,
                                                const struct catalog *k)
 {
-    const char *at = r->path + 1;
+    const char *path = r->path + 1, *end = path + strlen(path);
+    const struct catalog_file *f =
+        strchr(path, '/') != NULL ? find_first(r, k) : NULL;
 
-    while (*at != '\0') {
-        const char *end = at + strcspn(at, "/");
-        const struct catalog_file *f =
-            *end == '\0' ? find_whole(r, k) : find_folder(r, k, end);
-
-        if (f != NULL) {
-            r->rest = end;
-            r->prefix = flat_path(r, at);
-            return f;
-        }
-        at = end + (*end == '/');
+    if (f != NULL && f->is_directory) {
+        r->rest = strchr(path, '/');
+        r->prefix = mem_strdup("");
+        return f;
     }
-    return NULL;
+    f = end[-1] != '/'
+            ? link_label_find(&(struct link_items){k, covers, r}, path)
+            : NULL;
+    if (f != NULL) {
+        r->rest = end;
+        r->prefix = mem_strndup(path, path_tree_parent(path));
+    }
+    return f;
 }
 
 /* The date of a single file, from this computer's copy; 0 for other items. The
@@ -566,9 +454,9 @@ static struct folder_total total_of(struct webroutes *all,
     return total;
 }
 
-/* False: all of the item is left out. */
-static bool add_entry(struct webroute *r, const struct catalog *k,
-                      const struct catalog_file *f)
+/* Takes `name`. False: all of the item is left out. */
+static bool add_entry(struct webroute *r, const struct catalog_file *f,
+                      char *name)
 {
     const struct index_row *row = index_get_hex(r->all->core->index, f->hash);
     struct bitfield *changes = websource_changes(r->omits_changed ? row : NULL);
@@ -578,13 +466,14 @@ static bool add_entry(struct webroute *r, const struct catalog *k,
     if ((r->omits_changed || r->wants_zip) && webroute_is_spoiled(row) &&
         changes == NULL) {
         r->left_out++;
+        free(name);
         return false;
     }
     r->left_out += changed;
     total = total_of(r->all, f, row, changes);
     r->entries[r->entry_count++] = (struct webpage_entry){
-        .name = label(r, k, f),
-        .type = f->is_directory ? NULL : webpath_type(f->name),
+        .name = name,
+        .type = f->is_directory ? NULL : webpath_type(catalog_path(f)),
         .size = total.size,
         .file_count = total.files,
         .mtime = date_of(row),
@@ -606,21 +495,17 @@ static void note_pause(struct webroute *r, const struct catalog_file *f)
 static bool is_in_directory(const struct webroute *r, const struct catalog *k,
                             const struct catalog_file *f)
 {
-    /* A label differs from the name only by escapes, or from a " (" on. */
-    const size_t same = strcspn(r->prefix, " ");
     char *name;
     bool is;
 
-    if ((strncmp(f->name, r->prefix, same) != 0 &&
-         strchr(f->name, '%') == NULL) ||
-        !is_covered(r, f)) {
+    if (!link_label_may_begin_with(f, r->prefix) || !is_covered(r, f)) {
         return false;
     }
     if (r->prefix[0] == '\0') {
         return true;
     }
     name = label(r, k, f);
-    is = name_fold_is_below(name, r->prefix);
+    is = path_tree_is_below(name, r->prefix);
     free(name);
     return is;
 }
@@ -639,7 +524,7 @@ static enum webroute_outcome list_group(struct webroute *r,
     r->entries = mem_calloc(most, sizeof *r->entries);
     r->items = mem_calloc(needs_items ? most : 0, sizeof(void *));
     while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
-        if (!is_in_directory(r, k, f) || !add_entry(r, k, f)) {
+        if (!is_in_directory(r, k, f) || !add_entry(r, f, label(r, k, f))) {
             continue;
         }
         note_pause(r, f);
@@ -660,12 +545,9 @@ static enum webroute_outcome list_directory(struct webroute *r,
                                             const struct catalog *k)
 {
     const char *end = r->path + strlen(r->path);
-    char *flat = flat_path(r, end);
     enum webroute_outcome outcome;
 
-    r->prefix =
-        mem_printf("%s%s", flat, end[-1] == '/' ? "" : NAME_FOLD_SEPARATOR);
-    free(flat);
+    r->prefix = mem_printf("%s%s", r->path + 1, end[-1] == '/' ? "" : "/");
     outcome = list_group(r, k);
     if (outcome != WEBROUTE_GROUP || r->entry_count > 0) {
         return outcome;
@@ -685,7 +567,7 @@ static bool has_directory(struct webroute *r, const struct catalog *k,
     size_t cursor = 0;
 
     free(r->prefix);
-    r->prefix = flat_path(r, slash + 1);
+    r->prefix = mem_strndup(r->path + 1, (size_t)(slash - r->path));
     do {
         f = catalog_next(k, &cursor);
     } while (f != NULL && !is_in_directory(r, k, f));
@@ -703,6 +585,23 @@ static const char *find_last_directory(struct webroute *r,
         last = next;
     }
     return last;
+}
+
+/* List the files that the viewer of `f` leads to. A URL with its flat name has
+ * no neighbours. */
+static void list_neighbours(struct webroute *r, const struct catalog *k,
+                            const struct catalog_file *f)
+{
+    char *name = label(r, k, f);
+
+    if (strcmp(name, r->path + 1) == 0) {
+        (void)list_group(r, k);
+        free(r->items);
+    } else {
+        r->entries = mem_calloc(1, sizeof *r->entries);
+        (void)add_entry(r, f, mem_strdup(r->path + 1));
+    }
+    free(name);
 }
 
 static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
@@ -734,7 +633,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
         }
         /* A file's name may be repeated after it (webpath_find()). */
         r->rest = r->path + 1 + strcspn(r->path + 1, "/");
-        f = find_labelled(r, k, r->rest);
+        f = find_first(r, k);
     }
     if (f == NULL && r->is_of_group) {
         r->last_directory = find_last_directory(r, k);
@@ -744,8 +643,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
         return WEBROUTE_NO_LINK;
     }
     if (r->wants_view && r->is_of_group && !f->is_directory) {
-        (void)list_group(r, k);
-        free(r->items);
+        list_neighbours(r, k, f);
     }
     note_pause(r, f);
     r->items = mem_alloc(sizeof(void *));

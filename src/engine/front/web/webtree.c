@@ -9,20 +9,16 @@
 #include <sys/param.h>
 
 #include "engine/front/web/webpage.h"
-#include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websearch.h"
-#include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
-#include "wire/manifest.h"
+#include "util/path_tree.h"
 
 /* A directory: some of the route's entries, which are all below `prefix`. */
 struct tree_level {
     const size_t *members; /* indexes into the route's entries */
     size_t count;
     const char *prefix;
-    const char *path; /* below the route's directory; "" or with a last slash */
 };
 
 /* It either collects entries in `list`, or passes them to `search`. */
@@ -39,21 +35,18 @@ char *webtree_name(const struct webroute *r)
     const size_t end = strlen(r->prefix);
 
     return end > 0
-               ? name_fold_label(r->prefix, name_fold_parent(r->prefix), end)
+               ? path_tree_label(r->prefix, path_tree_parent(r->prefix), end)
                : mem_strdup(r->group);
 }
 
-char *webtree_file_name(const struct webroute *r, const struct webpath *p)
-{
-    const struct manifest *m = r->items[0]->manifest;
-
-    if (!m->is_directory && r->prefix != NULL && r->prefix[0] != '\0') {
-        return mem_strdup(strrchr(r->path, '/') + 1);
-    }
-    return webpath_name(m, p);
-}
-
 static void walk(struct tree_walk *w, const struct tree_level *level);
+
+/* The level's prefix below the route's directory. */
+static const char *path_of(const struct tree_walk *w,
+                           const struct tree_level *level)
+{
+    return level->prefix + strlen(w->route->prefix);
+}
 
 static void collect(struct tree_walk *w, struct webpage_entry e)
 {
@@ -71,18 +64,21 @@ static void add_item(struct tree_walk *w, const struct tree_level *level,
     if (w->list != NULL) {
         collect(w, e);
     } else if (e.is_folder) {
-        websearch_add_item(w->search, level->path, &e,
+        websearch_add_item(w->search, path_of(w, level), &e,
                            r->items[w->item_of[index]]->manifest,
                            r->changed[w->item_of[index]]);
     } else {
-        websearch_add_item(w->search, level->path, &e, NULL, NULL);
+        websearch_add_item(w->search, path_of(w, level), &e, NULL, NULL);
     }
 }
 
 static void add_directory(struct tree_walk *w, const struct tree_level *level,
-                          const struct name_fold_entry *directory,
-                          const char *name)
+                          const struct path_tree_entry *directory)
 {
+    const char *first =
+        w->route->entries[level->members[directory->members[0]]].name;
+    const size_t from = strlen(level->prefix);
+    char *name = mem_strndup(first + from, directory->end - from - 1);
     size_t *members = mem_calloc(directory->count, sizeof *members);
     struct webpage_entry sum = {
         .name = name, .is_folder = true, .has_no_cover = true};
@@ -99,100 +95,69 @@ static void add_directory(struct tree_walk *w, const struct tree_level *level,
     if (w->list != NULL) {
         collect(w, sum);
     } else {
-        char *prefix =
-            mem_printf("%s%s" NAME_FOLD_SEPARATOR, level->prefix, name);
-        char *path = mem_printf("%s%s/", level->path, name);
+        char *prefix = mem_strndup(first, directory->end);
 
-        websearch_add_item(w->search, level->path, &sum, NULL, NULL);
-        walk(w, &(struct tree_level){members, directory->count, prefix, path});
-        free(path);
+        websearch_add_item(w->search, path_of(w, level), &sum, NULL, NULL);
+        walk(w, &(struct tree_level){members, directory->count, prefix});
         free(prefix);
     }
     free(members);
-}
-
-/* A directory whose name an item has too stays unfolded, since the URL with
- * that name is the item's. */
-static void add_entry(struct tree_walk *w, const struct tree_level *level,
-                      const struct name_fold_entry *e, const struct map *items)
-{
-    const size_t from = strlen(level->prefix);
-    const char *first = w->route->entries[level->members[e->members[0]]].name;
-    char *name = e->end != 0
-                     ? mem_strndup(first + from,
-                                   e->end - from - strlen(NAME_FOLD_SEPARATOR))
-                     : NULL;
-
-    if (name != NULL && map_get_text(items, name) == NULL) {
-        add_directory(w, level, e, name);
-    } else {
-        for (size_t i = 0; i < e->count; i++) {
-            add_item(w, level, level->members[e->members[i]]);
-        }
-    }
     free(name);
 }
 
 static void walk(struct tree_walk *w, const struct tree_level *level)
 {
     const char **names = mem_calloc(level->count, sizeof(const char *));
-    const size_t from = strlen(level->prefix);
-    struct map *items = map_new();
-    struct name_fold fold;
+    struct path_tree tree;
 
     for (size_t i = 0; i < level->count; i++) {
         names[i] = w->route->entries[level->members[i]].name;
     }
-    name_fold_make(&fold, names, level->count, level->prefix);
-    for (size_t i = 0; i < fold.count; i++) {
-        if (fold.entries[i].end == 0) {
-            (void)map_put_text(items, names[fold.entries[i].members[0]] + from,
-                               items);
+    path_tree_make(&tree, names, level->count, level->prefix);
+    for (size_t i = 0; i < tree.count; i++) {
+        const struct path_tree_entry *e = &tree.entries[i];
+
+        if (e->end != 0) {
+            add_directory(w, level, e);
+        } else {
+            add_item(w, level, level->members[e->members[0]]);
         }
     }
-    for (size_t i = 0; i < fold.count; i++) {
-        add_entry(w, level, &fold.entries[i], items);
-    }
-    name_fold_close(&fold);
-    map_free(items, NULL);
+    path_tree_close(&tree);
     free(names);
 }
 
-static void walk_route(struct tree_walk *w, bool folds)
+static void walk_route(struct tree_walk *w)
 {
     const struct webroute *r = w->route;
     size_t *members = mem_calloc(r->entry_count, sizeof *members);
-    const struct tree_level top = {members, r->entry_count, r->prefix, ""};
+    const struct tree_level top = {members, r->entry_count, r->prefix};
 
     w->item_of = mem_calloc(r->entry_count, sizeof *w->item_of);
     for (size_t i = 0, folders = 0; i < r->entry_count; i++) {
         members[i] = i;
         w->item_of[i] = folders;
         folders += r->entries[i].is_folder;
-        if (!folds) {
-            add_item(w, &top, i);
-        }
     }
-    if (folds && top.count > 0) {
+    if (top.count > 0) {
         walk(w, &top);
     }
     free(w->item_of);
     free(members);
 }
 
-struct webpage_entry *webtree_list(const struct webroute *r, bool folds,
-                                   size_t *count)
+struct webpage_entry *webtree_list(const struct webroute *r, size_t *count)
 {
     struct tree_walk w = {
         .route = r,
         .list = mem_calloc(r->entry_count, sizeof(struct webpage_entry))};
 
-    walk_route(&w, folds);
+    walk_route(&w);
     *count = w.count;
     return w.list;
 }
 
 void webtree_search(const struct webroute *r, struct websearch *search)
 {
-    walk_route(&(struct tree_walk){.route = r, .search = search}, true);
+    walk_route(&(struct tree_walk){.route = r, .search = search});
 }

@@ -12,7 +12,6 @@
 #include "engine/front/web/zipplace.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
 #include "wire/manifest.h"
 #include "wire/zip.h"
 
@@ -142,17 +141,6 @@ static void add_folder(struct webzip *z, const struct webpath *p)
     add_span(z, p, slash != NULL ? slash + 1 : z->folder);
 }
 
-/* A file at the top that is called "a--b" has no served path, and its label may
- * give way to "a/b". */
-static const char *path_of(const struct manifest *m)
-{
-    const bool looks_folded =
-        !m->is_directory && strstr(m->name, NAME_FOLD_SEPARATOR) != NULL;
-
-    return m->served_path == NULL && looks_folded ? m->true_name
-                                                  : m->served_path;
-}
-
 static void add_items(struct webzip *z)
 {
     const struct webroute *r = z->route;
@@ -160,7 +148,7 @@ static void add_items(struct webzip *z)
 
     for (size_t i = 0; i < r->item_count; i++) {
         items[i] = (struct zipplace_item){r->entries[i].name,
-                                          path_of(r->items[i]->manifest)};
+                                          r->items[i]->manifest->served_path};
     }
     z->places = zipplace_choose(items, r->item_count);
     for (size_t i = 0; i < r->item_count; i++) {

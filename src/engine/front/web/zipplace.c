@@ -10,7 +10,6 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
-#include "util/name_fold.h"
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
@@ -72,32 +71,18 @@ static bool take(struct zip_tree *t, const char *path)
     return is_free;
 }
 
-/* The `label` in the directory of `path`, such as "raw/a (bob).csv"; free(). */
-static char *label_beside(const char *path, const char *label)
+/* The place of an item that has no served path, or cannot have it; free(). A
+ * file may be in the way of the label's directory, so the last resort is flat.
+ */
+static char *take_other(struct zip_tree *t, const char *label)
 {
-    const char *slash = strrchr(path, '/');
-    char *directory =
-        mem_strndup(path, slash != NULL ? (size_t)(slash - path) + 1 : 0);
-    char *prefix = name_fold_flat(directory), *place;
-    const bool has_prefix =
-        name_fold_is_below(label, prefix) && label[strlen(prefix)] != '.';
-
-    place = mem_printf("%s%s", directory,
-                       label + (has_prefix ? strlen(prefix) : 0));
-    free(prefix);
-    free(directory);
-    return place;
-}
-
-/* The place of a served file that cannot have its `path`; free(). */
-static char *take_other(struct zip_tree *t, const char *path, const char *label)
-{
-    char *place = label_beside(path, label);
+    char *place = mem_strdup(label), *flat = name_escape_flat(label);
 
     for (unsigned n = 1; !take(t, place); n++) {
         free(place);
-        place = n == 1 ? mem_strdup(label) : mem_printf("%s (%u)", label, n);
+        place = n == 1 ? mem_strdup(flat) : mem_printf("%s (%u)", flat, n);
     }
+    free(flat);
     return place;
 }
 
@@ -110,7 +95,7 @@ char **zipplace_choose(const struct zipplace_item *items, size_t count)
     for (size_t i = 0; i < count; i++) {
         wanted[i] = wanted_path(&items[i]);
         if (wanted[i] == NULL) {
-            places[i] = take_other(&t, "", items[i].label);
+            places[i] = take_other(&t, items[i].label);
         }
     }
     for (size_t i = 0; i < count; i++) {
@@ -125,7 +110,7 @@ char **zipplace_choose(const struct zipplace_item *items, size_t count)
     }
     for (size_t i = 0; i < count; i++) {
         if (places[i] == NULL) {
-            places[i] = take_other(&t, wanted[i], items[i].label);
+            places[i] = take_other(&t, items[i].label);
         }
         free(wanted[i]);
     }

@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 struct zipplace_item {
-    const char *label;       /* its name on the group's page, which is unique */
+    const char *label;       /* its path on the link's pages, which is unique */
     const char *served_path; /* from its manifest; or NULL */
 };
 

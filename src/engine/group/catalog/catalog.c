@@ -11,6 +11,7 @@
 #include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 enum {
     QUEUE_WANTED = CATALOG_READERS,
@@ -256,6 +257,11 @@ struct listing catalog_listing(const struct catalog_file *f)
     return l;
 }
 
+const char *catalog_path(const struct catalog_file *f)
+{
+    return f->path != NULL ? f->path : f->name;
+}
+
 static bool has_listing(const struct catalog_file *f, const struct listing *l)
 {
     struct listing own = catalog_listing(f);
@@ -277,12 +283,20 @@ static void enqueue(struct catalog *k, unsigned queue, struct catalog_file *f)
     }
 }
 
+static void free_file(struct catalog_file *f)
+{
+    if (f != NULL) {
+        free(f->path);
+        free(f);
+    }
+}
+
 static struct catalog_file *dequeue(struct catalog *k, unsigned queue)
 {
     struct buf *b = &k->queues[queue];
     struct catalog_file *f;
 
-    free(k->freed);
+    free_file(k->freed);
     k->freed = NULL;
     if (buf_length(b) == 0) {
         buf_close(b);
@@ -547,6 +561,17 @@ static void describe(struct catalog_file *f, const struct catalog_row *row)
     f->is_directory = row->file.is_directory;
 }
 
+/* A source without paths, such as a cluster member of release 0.10, does not
+ * erase a known one. */
+static void set_path(struct catalog *k, struct catalog_file *f,
+                     const char *path)
+{
+    if (path != NULL && (f->path == NULL || strcmp(f->path, path) != 0)) {
+        mem_set_string(&f->path, path);
+        touch(k, f);
+    }
+}
+
 /* Until a whole list ends, the files that it replaces are here too, and may
  * have been stored so. */
 static struct catalog_file *
@@ -563,6 +588,7 @@ add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
     }
     f = new_file(k, &row->file.listing);
     describe(f, row);
+    f->path = mem_strdup(row->file.path);
     f->number = row->number != 0 ? row->number : k->last_number + 1;
     k->last_number = f->number > k->last_number ? f->number : k->last_number;
     f->check = (uint8_t)row->check;
@@ -636,7 +662,7 @@ static void drop_file(struct catalog *k, struct catalog_file *f)
     f->by = f->signer = f->publisher = NULL;
     f->is_dropped = true;
     if (f->queues == 0) {
-        free(f);
+        free_file(f);
     }
 }
 
@@ -708,6 +734,7 @@ static void read_row(const struct catalog *k, json_t *row,
                      struct catalog_row *out)
 {
     struct listing *l = &out->file.listing;
+    const char *path = json_string_value(json_object_get(row, "path"));
 
     memcpy(l->group, k->roster->group, sizeof l->group);
     read_text(row, "by_id", l->by, sizeof l->by);
@@ -726,6 +753,10 @@ static void read_row(const struct catalog *k, json_t *row,
     out->file.piece_length = (uint32_t)number_of(row, "piece_length");
     out->file.files = (uint32_t)number_of(row, "files");
     out->file.is_directory = json_is_true(json_object_get(row, "directory"));
+    if (path != NULL && !out->file.is_directory &&
+        manifest_listed_path_fits(path, l->name)) {
+        out->file.path = path;
+    }
 }
 
 const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
@@ -739,6 +770,7 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
     if (f != NULL && !f->is_nearby && has_listing(f, l)) {
         k->totals.listed += !f->is_listed;
         f->is_listed = true;
+        set_path(k, f, row.file.path);
         if (f->time != row.time || f->seeders != row.seeders ||
             f->leechers != row.leechers ||
             !has_copies(f, &row.copies)) { /* the rest follows from the hash */
@@ -949,6 +981,10 @@ void catalog_put_offer(struct catalog *k, const struct catalog_offer *o)
     } else {
         catalog_checked(k, &o->listing, true);
     }
+    if (f != NULL && f->is_nearby && f->path == NULL && !f->is_directory &&
+        strcmp(f->name, o->listing.name) == 0) {
+        set_path(k, f, o->path);
+    }
     if (f != NULL) {
         f->near_seeders += o->has_all;
         f->near_leechers += !o->has_all;
@@ -1001,7 +1037,7 @@ void catalog_free(struct catalog *k)
         }
     }
     for (size_t i = 0; i < k->totals.files; i++) {
-        free(k->files[i]);
+        free_file(k->files[i]);
     }
     free(k->files);
     free(k->buckets);

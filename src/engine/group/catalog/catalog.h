@@ -44,7 +44,8 @@ struct catalog_file {
     LIST_ENTRY(catalog_file) alike; /* in that of spelling_name_key() */
     const char *by, *signer;
     const char *publisher; /* its signer in the roster; NULL: does not count */
-    uint64_t number;       /* rises in the order in which files came */
+    char *path;      /* of a served file (manifest_listed_path()), or NULL */
+    uint64_t number; /* rises in the order in which files came */
     uint64_t size, serial;
     uint32_t entries;
     uint32_t position, hash_code, key_code;
@@ -96,6 +97,7 @@ enum catalog_reader {
 /* A file that a member's computer holds. */
 struct catalog_offer {
     struct listing listing;
+    const char *path; /* borrowed; NULL, or it fits the listing's name */
     uint32_t piece_count, piece_length, files;
     bool is_directory, has_all;
 };
@@ -180,6 +182,9 @@ void catalog_set_new(struct catalog *k, const struct catalog_file *f,
                      bool is_new);
 
 struct listing catalog_listing(const struct catalog_file *f);
+
+/* The served path, or else the name. */
+const char *catalog_path(const struct catalog_file *f);
 
 /* Files, whether they count or not: by hash; all, from *cursor = 0 on, while
  * none is dropped; the first of a name, and the next. */

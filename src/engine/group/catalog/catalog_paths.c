@@ -11,7 +11,6 @@
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
-#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -37,6 +36,12 @@ char *catalog_paths_name(const char *path, bool is_second)
 
     free(name);
     return standin;
+}
+
+/* Shortening can remove every separator, and a second name may have none. */
+bool catalog_paths_may_be_served(const char *name)
+{
+    return strchr(name, '~') != NULL || strstr(name, NAME_ESCAPE_SLASH) != NULL;
 }
 
 static void add(struct catalog_candidates *all, const struct catalog_file *f)
@@ -84,12 +89,13 @@ struct catalog_candidates catalog_paths_files(const struct catalog *k,
     char *flat;
 
     add_named(&all, k, mem_strdup(path));
+    add_named(&all, k, name_escape_decode_path(path));
     add_named(&all, k, spelling_composed(path));
     add_named(&all, k, spelling_decomposed(path));
     if (strchr(path, '/') == NULL) {
         return all;
     }
-    flat = name_fold_flat(path);
+    flat = name_escape_flat(path);
     spelling_search_init(&s, flat);
     catalog_visit_alike(k, &s, add_alike, &all);
     spelling_search_close(&s);
@@ -187,17 +193,16 @@ const struct catalog_file *catalog_paths_next_below(const struct catalog *k,
 
     do {
         f = catalog_next(k, cursor);
-    } while (f != NULL &&
-             !(may_count(f) && catalog_paths_may_be_below(f->name, prefix)));
+    } while (f != NULL && !(f->path == NULL && may_count(f) &&
+                            catalog_paths_may_be_below(f->name, prefix)));
     return f;
 }
 
 bool catalog_paths_is_prefix(const char *words)
 {
-    const size_t length = strlen(words), end = strlen(NAME_FOLD_SEPARATOR);
+    const size_t length = strlen(words), end = strlen(NAME_ESCAPE_SLASH);
 
-    return length > end &&
-           strcmp(words + length - end, NAME_FOLD_SEPARATOR) == 0;
+    return length > end && strcmp(words + length - end, NAME_ESCAPE_SLASH) == 0;
 }
 
 static bool ends_in_slash(const char *typed)
@@ -215,60 +220,128 @@ static bool is_ascii(const char *text)
     return *text == '\0';
 }
 
-/* The prefix of `name` that is displayed like `path`, or NULL; free(). */
-static char *prefix_shown_as(const char *name, const char *path)
+char *catalog_paths_prefix(const char *path)
 {
-    size_t end = name_fold_cut(name, 0);
-    char *prefix, *shown;
+    char *decoded = name_escape_decode_path(path);
+    char *flat = name_escape_flat(decoded);
+    char *prefix = mem_printf("%s" NAME_ESCAPE_SLASH, flat);
 
-    for (const char *at = path; end != 0 && (at = strchr(at, '/')) != NULL;
+    free(flat);
+    free(decoded);
+    return prefix;
+}
+
+char *catalog_paths_directory_in(const char *path, const char *words)
+{
+    const char *end = strchr(path, '/');
+    char *directory, *decoded;
+
+    for (const char *at = words; end != NULL && (at = strchr(at, '/')) != NULL;
          at++) {
-        end = name_fold_cut(name, end);
+        end = strchr(end + 1, '/');
     }
-    if (end == 0) {
+    if (end == NULL) {
         return NULL;
     }
-    prefix = mem_strndup(name, end);
-    shown = name_fold_path(prefix);
-    if (!spelling_is_equivalent(shown, path)) {
-        mem_set_string(&prefix, NULL);
+    directory = mem_strndup(path, (size_t)(end - path));
+    decoded = name_escape_decode_path(directory);
+    if (strcmp(directory, words) != 0 &&
+        !spelling_is_equivalent(decoded, words)) {
+        mem_set_string(&directory, NULL);
     }
-    free(shown);
-    return prefix;
+    free(decoded);
+    return directory;
+}
+
+static char *spelled_exactly(const char *path, const char *words)
+{
+    const size_t length = strlen(words);
+
+    return strncmp(path, words, length) == 0 && path[length] == '/'
+               ? mem_strdup(words)
+               : NULL;
+}
+
+static char *spelled_alike(const char *path, const char *words)
+{
+    const bool may_differ =
+        strchr(path, '%') != NULL || !(is_ascii(path) || is_ascii(words));
+
+    return may_differ ? catalog_paths_directory_in(path, words) : NULL;
+}
+
+static char *spelled_as_prefix(const char *path, const char *words)
+{
+    for (const char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+        char *directory = mem_strndup(path, (size_t)(at + 1 - path));
+
+        if (name_escape_is_flat(directory, words)) {
+            directory[at - path] = '\0';
+            return directory;
+        }
+        free(directory);
+    }
+    return NULL;
+}
+
+static char *find_directory(const struct catalog *k, const char *words,
+                            char *(*match)(const char *path, const char *words))
+{
+    const struct catalog_file *f;
+    char *found = NULL;
+
+    for (size_t at = 0; found == NULL && (f = catalog_next(k, &at)) != NULL;) {
+        if (f->path != NULL && may_count(f)) {
+            found = match(f->path, words);
+        }
+    }
+    return found;
 }
 
 char *catalog_paths_directory(const struct catalog *k, const char *words)
 {
-    char *flat = name_fold_flat(words);
-    char *prefix =
-        mem_printf("%s%s", flat,
-                   catalog_paths_is_prefix(words) ? "" : NAME_FOLD_SEPARATOR);
-    const struct catalog_file *f;
-    size_t cursor = 0;
+    char *found = find_directory(k, words, spelled_exactly);
 
-    free(flat);
-    if (name_escape_is_file_name(words, strcspn(words, "/")) &&
-        catalog_paths_next_below(k, prefix, &cursor) != NULL) {
-        return prefix;
+    if (found != NULL) {
+        return found;
     }
-    mem_set_string(&prefix, NULL);
-    /* The server may spell accents in another normalization or encoding. */
-    for (cursor = 0; prefix == NULL && !is_ascii(words) &&
-                     (f = catalog_next(k, &cursor)) != NULL;) {
-        if (may_count(f) &&
-            (!is_ascii(f->name) || strchr(f->name, '%') != NULL)) {
-            prefix = prefix_shown_as(f->name, words);
+    return find_directory(k, words,
+                          catalog_paths_is_prefix(words) ? spelled_as_prefix
+                                                         : spelled_alike);
+}
+
+char *catalog_paths_find_prefix(const struct catalog *k, const char *words)
+{
+    char *(*const spell[])(const char *) = {mem_strdup, spelling_composed,
+                                            spelling_decomposed};
+    const size_t count = is_ascii(words) ? 1 : sizeof spell / sizeof *spell;
+
+    if (!name_escape_is_file_name(words, strcspn(words, "/"))) {
+        return NULL;
+    }
+    for (size_t i = 0; i < count; i++) {
+        char *spelled = spell[i](words);
+        char *prefix = catalog_paths_is_prefix(words)
+                           ? name_escape_flat(spelled)
+                           : catalog_paths_prefix(spelled);
+
+        free(spelled);
+        if (catalog_paths_next_below(k, prefix, &(size_t){0}) != NULL) {
+            return prefix;
         }
+        free(prefix);
     }
-    return prefix;
+    return NULL;
 }
 
 static bool has_directory(const struct catalog *k, const char *words)
 {
-    char *prefix = catalog_paths_directory(k, words);
-    const bool has = prefix != NULL;
+    char *found = catalog_paths_directory(k, words);
+    bool has;
 
-    free(prefix);
+    found = found != NULL ? found : catalog_paths_find_prefix(k, words);
+    has = found != NULL;
+    free(found);
     return has;
 }
 

@@ -13,6 +13,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 /* A head has the key "h" and group_key(). A file has "f", 15 bytes of the
  * SHA-256 of that key, and its number, big-endian: so a page of the list
@@ -28,7 +29,8 @@ struct stored_head {
     char pin[CARD_HASH_SIZE - 1];
 };
 
-/* Followed by `by`, signer, name and signature, each with its NUL. */
+/* Followed by `by`, signer, name, signature and, if the file has one, its path,
+ * each with its NUL. */
 struct stored_file {
     uint64_t size, serial, time;
     uint32_t entries, seeders, leechers, piece_count, piece_length, files;
@@ -87,6 +89,15 @@ static bool take_text(const uint8_t **at, const uint8_t *end, char *out,
     return true;
 }
 
+static bool take_path(const uint8_t *at, const uint8_t *end, const char **out)
+{
+    const size_t size = (size_t)(end - at);
+
+    *out = size > 0 ? (const char *)at : NULL;
+    return size == 0 || (size > 1 && size - 1 <= MANIFEST_PATH_MAX &&
+                         strnlen(*out, size) == size - 1);
+}
+
 bool catalog_store_decode(const uint8_t *value, size_t size,
                           struct catalog_row *out)
 {
@@ -121,7 +132,7 @@ bool catalog_store_decode(const uint8_t *value, size_t size,
            take_text(&value, end, l->signer, sizeof l->signer) &&
            take_text(&value, end, l->name, sizeof l->name) &&
            take_text(&value, end, l->signature, sizeof l->signature) &&
-           value == end;
+           take_path(value, end, &out->file.path);
 }
 
 static void load_file(void *arg, const struct profiledb_row *stored)
@@ -217,7 +228,8 @@ static void put_file(struct catalog_store *s, struct profiledb_batch *b,
                                 f->is_directory,
                                 f->is_version,
                                 {0}};
-    char value[sizeof fixed + sizeof l], *end = value + sizeof fixed;
+    char value[sizeof fixed + sizeof l + MANIFEST_PATH_MAX + 1];
+    char *end = value + sizeof fixed;
 
     (void)hex_decode(f->hash, fixed.hash, sizeof fixed.hash);
     memcpy(value, &fixed, sizeof fixed);
@@ -225,6 +237,9 @@ static void put_file(struct catalog_store *s, struct profiledb_batch *b,
     end = stpcpy(end, l.signer) + 1;
     end = stpcpy(end, l.name) + 1;
     end = stpcpy(end, l.signature) + 1;
+    if (f->path != NULL) {
+        end = stpcpy(end, f->path) + 1;
+    }
     profiledb_batch_put(b, PROFILEDB_CATALOGS, s->key, FILE_KEY, value,
                         (size_t)(end - value));
 }
@@ -279,6 +294,23 @@ void catalog_store_save(struct catalog_store *s, struct catalog *k,
     } else {
         profiledb_batch_free(b);
     }
+}
+
+static void expire_head(void *db, const struct profiledb_row *row)
+{
+    struct stored_head head;
+
+    if (!row->is_damaged && row->size == sizeof head) {
+        memcpy(&head, row->value, sizeof head);
+        head.revision = UINT64_MAX;
+        profiledb_put(db, PROFILEDB_CATALOGS, row->key, row->key_size, &head,
+                      sizeof head);
+    }
+}
+
+int catalog_store_expire_all(struct profiledb *db)
+{
+    return profiledb_each(db, PROFILEDB_CATALOGS, "h", 1, expire_head, db);
 }
 
 struct pruning {

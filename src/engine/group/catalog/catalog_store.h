@@ -46,13 +46,17 @@ void catalog_store_prune(struct profiledb *db, const char *user,
                          bool (*is_kept)(void *arg, const char *group),
                          void *arg);
 
+/* Make the next request for each stored catalog fetch the whole list. Returns 0
+ * or the error of profiledb_each(). */
+int catalog_store_expire_all(struct profiledb *db);
+
 /* The prefix of the database keys of a group's file rows. */
 enum { CATALOG_STORE_PREFIX = 16 };
 void catalog_store_prefix(const char *group_key,
                           uint8_t out[CATALOG_STORE_PREFIX]);
 
 /* Decode the value of a file's row, which does not contain the file's number or
- * group. Returns false if it is malformed. */
+ * group. Its path points into `value`. Returns false if it is malformed. */
 bool catalog_store_decode(const uint8_t *value, size_t size,
                           struct catalog_row *out);
 

@@ -9,7 +9,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/group/catalog/catalog_paths.h"
+#include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/get/follow_accepted.h"
 #include "engine/sync/get/follow_command.h"
@@ -21,6 +21,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* ---- The words ---------------------------------------------------------- */
 
@@ -100,9 +101,26 @@ void downloadcmd_known(struct core *c, const struct command *command,
     free(directory);
 }
 
-/* `on_path` is that of struct copy_request. */
+/* Whether the served file `name` is saved in `directory` under its flat name:
+ * a copy there has that name already, or another item has its `own_name`. */
+static bool stays_flat(struct core *c, const char *name, const char *directory,
+                       const char *own_name)
+{
+    const struct index_row *row = NULL;
+
+    while ((row = index_named_copy(c->index, name, row)) != NULL) {
+        if (row->has_own_name && strcmp(row->directory, directory) == 0) {
+            return true;
+        }
+    }
+    row = index_at_copy(c->index, directory, own_name, NULL);
+    return row != NULL && !row->is_away && strcmp(row->name, name) != 0;
+}
+
+/* `on_path` is that of struct copy_request. `own_name` is for a served file
+ * that was named by its path. Both may be NULL. */
 static void place(struct core *c, const struct command *command,
-                  served_path_cb *on_path)
+                  served_path_cb *on_path, const char *own_name)
 {
     struct index_row *row;
     struct copy_request w;
@@ -118,6 +136,10 @@ static void place(struct core *c, const struct command *command,
         return;
     }
     directory = read_wish(c, command, &w);
+    if (own_name != NULL && w.file_name == NULL &&
+        !stays_flat(c, listing_name_in(command->name), directory, own_name)) {
+        w.file_name = own_name;
+    }
     w.command = on_path != NULL ? command : NULL;
     w.on_path = on_path;
     local_copies_start(c, &w, command->request);
@@ -127,12 +149,16 @@ static void place(struct core *c, const struct command *command,
 
 /* ---- A served path ------------------------------------------------------ */
 
+/* A typed prefix takes the files of all members, wherever they have to go. */
 static void on_resolved(struct task *t, const struct served_directory *d)
 {
     if (d != NULL) {
-        follow_command_get_directory(t->core, t->command, d->prefix, d->path);
+        const bool is_prefix = text_equal(t->command->name, d->prefix);
+
+        follow_command_get_directory(t->core, t->command, d->prefix,
+                                     is_prefix ? NULL : d->path);
     } else {
-        place(t->core, t->command, NULL);
+        place(t->core, t->command, NULL, t->command->as);
     }
     task_free(t);
 }
@@ -142,12 +168,12 @@ static void resolve_path(struct core *c, const struct command *command)
     servedpath_resolve(task_new(c, command, &task_stateless), on_resolved);
 }
 
-/* The TUI puts a directory's prefix (util/name_fold.h) into `text`. With
+/* The TUI puts a directory's prefix (util/path_tree.h) into `text`. With
  * `names`, that may be the top's. */
 static bool has_prefix(const struct command *command)
 {
     return command->group != NULL && command->text != NULL &&
-           (command->names != NULL || catalog_paths_is_prefix(command->text));
+           (command->names != NULL || strchr(command->text, '/') != NULL);
 }
 
 /* If a screen asks again for a served file that has not begun, returns its row.
@@ -267,7 +293,7 @@ static void on_namesakes(void *arg, int code, const char *text,
         free(k->command->name);
         k->command->name = catalog_label(list, best);
     }
-    place(k->core, k->command, NULL);
+    place(k->core, k->command, NULL, NULL);
     task_free(k);
 }
 
@@ -282,7 +308,7 @@ static void place_one(struct core *c, const struct command *command)
         filelist_ask(c->files, command->group, command->name, on_namesakes,
                      task_new(c, command, &task_stateless));
     } else {
-        place(c, command, resolve_path);
+        place(c, command, resolve_path, NULL);
     }
 }
 

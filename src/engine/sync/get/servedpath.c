@@ -2,7 +2,7 @@
 /* The steps, which stand here from the last to the first:
  *
  *   file list -> manifests of the file's candidates -> rivals
- *                  -> none fits: manifests below the directory -> rivals
+ *                  -> none fits: listed paths, or manifests below it -> rivals
  *                       -> none there: this computer's copies
  */
 #include "config.h"
@@ -25,7 +25,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -34,14 +34,14 @@ enum { PROBES_MAX = 32 };
 
 enum path_fit {
     PATH_OTHER,
-    PATH_AS_LISTED, /* typed with the escapes or the hash that lists show */
+    PATH_AS_LISTED, /* typed with the escapes that lists show */
     PATH_EQUIVALENT,
     PATH_EXACT,
 };
 
 struct path_candidate {
     struct listing listing;
-    char *label;
+    char *label, *file_name;
     enum path_fit fit;
 };
 
@@ -129,6 +129,7 @@ static void finish(struct served_lookup *l, int code, const char *text)
     }
     for (size_t i = 0; i < l->count; i++) {
         free(l->files[i].label);
+        free(l->files[i].file_name);
     }
     free(l->files);
     free(l->nearest);
@@ -292,42 +293,30 @@ static void read_manifest(struct served_lookup *l,
 
 /* ---- A directory -------------------------------------------------------- */
 
-/* Returns the directory in the served `path` that `words` name, or NULL. */
-static char *directory_in(const char *path, const char *words)
-{
-    for (const char *at = path; at != NULL && (at = strchr(at, '/')) != NULL;
-         at++) {
-        char *directory = mem_strndup(path, (size_t)(at - path));
-
-        if (spelling_is_equivalent(directory, words)) {
-            return directory;
-        }
-        free(directory);
-    }
-    return NULL;
-}
-
-static size_t count_below(const struct catalog *k, const char *prefix)
-{
-    const struct catalog_file *f;
-    size_t cursor = 0, count = 0;
-
-    while ((f = catalog_paths_next_below(k, prefix, &cursor)) != NULL) {
-        count += name_fold_is_below(f->name, prefix);
-    }
-    return count;
-}
-
-/* Lists also fold names that were never paths, and those can be typed too. */
-static void accept_by_names(struct served_lookup *l, size_t least)
+static void accept_directory(struct served_lookup *l)
 {
     const struct catalog *k = list_of(l);
+    const char *words = l->task->command->name;
+    struct err e = {0};
 
-    if (k != NULL && count_below(k, l->directory.prefix) >= least) {
+    if (!refuses_directory(l->task->command)) {
         check_rivals(l);
-    } else {
+    } else if (k == NULL || catalog_folder_length(k, words) > 0) {
         give_up(l);
+    } else {
+        err_set(
+            &e, P2P_ENOENT,
+            _("%s is a served directory; name a file in it, or only the group"),
+            words);
+        finish(l, e.code, e.text);
     }
+}
+
+static void accept_path(struct served_lookup *l)
+{
+    free(l->directory.prefix);
+    l->directory.prefix = catalog_paths_prefix(l->directory.path);
+    accept_directory(l);
 }
 
 static void probe_directory(struct served_lookup *l);
@@ -335,25 +324,27 @@ static void probe_directory(struct served_lookup *l);
 static void on_probed(void *arg, int code, const char *text, struct manifest *m)
 {
     struct served_lookup *l = arg;
-    char *flat;
 
     if (code != 0) {
         finish(l, code, text);
         return;
     }
-    l->directory.path = directory_in(m->served_path, l->task->command->name);
-    manifest_free(m);
-    if (l->directory.path == NULL) {
-        probe_directory(l);
-        return;
+    if (m->served_path != NULL) {
+        char *path = name_escape_path(m->served_path);
+
+        l->directory.path =
+            catalog_paths_directory_in(path, l->task->command->name);
+        free(path);
     }
-    flat = name_fold_flat(l->directory.path);
-    free(l->directory.prefix);
-    l->directory.prefix = mem_printf("%s" NAME_FOLD_SEPARATOR, flat);
-    free(flat);
-    check_rivals(l);
+    manifest_free(m);
+    if (l->directory.path != NULL) {
+        accept_path(l);
+    } else {
+        probe_directory(l);
+    }
 }
 
+/* For a list without paths. */
 static void probe_directory(struct served_lookup *l)
 {
     const struct catalog *k = list_of(l);
@@ -367,24 +358,8 @@ static void probe_directory(struct served_lookup *l)
 
         read_manifest(l, &listing, on_probed);
     } else {
-        accept_by_names(l, NAME_FOLD_LEAST);
-    }
-}
-
-static void refuse_directory(struct served_lookup *l, const struct catalog *k)
-{
-    const char *words = l->task->command->name;
-    struct err e = {0};
-
-    if (catalog_folder_length(k, words) > 0 ||
-        count_below(k, l->directory.prefix) < NAME_FOLD_LEAST) {
         give_up(l);
-        return;
     }
-    err_set(&e, P2P_ENOENT,
-            _("%s is a served directory; name a file in it, or only the group"),
-            words);
-    finish(l, e.code, e.text);
 }
 
 static void try_directory(struct served_lookup *l)
@@ -392,30 +367,51 @@ static void try_directory(struct served_lookup *l)
     const struct command *command = l->task->command;
     const struct catalog *k = list_of(l);
 
-    if (k != NULL && (takes_directory(command) || refuses_directory(command)) &&
-        !means_item(k, command)) {
-        l->directory.prefix = catalog_paths_directory(k, command->name);
+    if (k == NULL ||
+        !(takes_directory(command) || refuses_directory(command)) ||
+        means_item(k, command)) {
+        give_up(l);
+        return;
     }
+    l->directory.path = catalog_paths_directory(k, command->name);
+    if (l->directory.path != NULL) {
+        accept_path(l);
+        return;
+    }
+    l->directory.prefix = catalog_paths_find_prefix(k, command->name);
     if (l->directory.prefix == NULL) {
         give_up(l);
-    } else if (refuses_directory(command)) {
-        refuse_directory(l, k);
-    } else if (is_get(command)) {
-        probe_directory(l);
+    } else if (catalog_paths_is_prefix(command->name)) {
+        accept_directory(l);
     } else {
-        accept_by_names(l, 1);
+        probe_directory(l);
     }
 }
 
 /* ---- A file ------------------------------------------------------------- */
 
-static bool is_flat_name(const char *path, const char *name)
+static bool is_listed_as(const char *path, const char *words)
 {
-    char *flat = name_fold_flat(path);
-    const bool is = strcmp(flat, name) == 0;
+    char *listed = name_escape_path(path);
+    const bool is = strcmp(listed, words) == 0;
 
-    free(flat);
+    free(listed);
     return is;
+}
+
+/* Returns the name under which a served file is saved, or NULL; free(). */
+static char *file_name_of(const struct manifest *m)
+{
+    const char *name;
+
+    if (m->served_path == NULL) {
+        return NULL;
+    }
+    name = strrchr(m->served_path, '/');
+    name = name != NULL ? name + 1 : m->served_path;
+    return name_escape_is_harmless(name) && strlen(name) <= TEXT_COMPONENT_MAX
+               ? mem_strdup(name)
+               : name_escape_name(name);
 }
 
 /* A file at the top may lack a path, but its second name is made from it. */
@@ -439,8 +435,7 @@ static enum path_fit fit_of(const struct manifest *m, const char *words)
     if (spelling_is_equivalent(m->served_path, words)) {
         return PATH_EQUIVALENT;
     }
-    if (is_flat_name(words, m->name) &&
-        !is_flat_name(m->served_path, m->name)) {
+    if (is_listed_as(m->served_path, words)) {
         return PATH_AS_LISTED;
     }
     return PATH_OTHER;
@@ -487,6 +482,9 @@ static void choose_file(struct served_lookup *l)
         return;
     }
     l->name = mem_strdup(needs_label ? best->label : best->listing.name);
+    if (is_get(l->task->command)) {
+        mem_set_string(&l->task->command->as, best->file_name);
+    }
     if (is_name_of(l, &best->listing)) {
         finish(l, 0, NULL); /* an item is not its own rival */
     } else {
@@ -506,6 +504,7 @@ static void on_file(void *arg, int code, const char *text, struct manifest *m)
         return;
     }
     f->fit = fit_of(m, l->task->command->name);
+    f->file_name = file_name_of(m);
     if (l->nearest == NULL) {
         l->nearest =
             mem_strdup(m->served_path != NULL ? m->served_path : f->label);

@@ -16,9 +16,8 @@ struct core;
 struct task;
 
 struct served_directory {
-    char *prefix; /* util/name_fold.h */
-    /* Its path in a manifest; NULL if only the names make it a directory. */
-    char *path;
+    char *prefix; /* the flat one (catalog_paths.h) */
+    char *path;   /* as lists give it; NULL if only the prefix is known */
 };
 
 /* `directory` is borrowed. It is NULL unless the words are a directory, and the
@@ -35,7 +34,8 @@ bool servedpath_is_possible(struct core *c, const struct command *command);
 bool servedpath_has_file(struct core *c, const char *group, const char *path);
 
 /* If the name of the task's command is a served file, replace it by the item's
- * name. Then call `cb`, or end the task with an error. */
+ * name; a `get` then has the file's own name in `as`. Then call `cb`, or end
+ * the task with an error. */
 void servedpath_resolve(struct task *t, servedpath_cb *cb);
 
 #endif /* P2P_ENGINE_SERVEDPATH_H */

@@ -449,7 +449,15 @@ static void list(void *arg, const struct group *g, struct catalog *files)
     while ((row = index_next_copy(l->core->index, group_name(g), &cursor)) !=
            NULL) {
         if (neighbour_describe(l->core, row, &own)) {
+            const struct catalog_file *f = catalog_get(files, own.listing.hash);
+            const bool lacks_path =
+                f == NULL || (f->is_nearby && f->path == NULL);
+            char *path =
+                lacks_path ? neighbour_served_path(l->core, row) : NULL;
+
+            own.path = path;
             catalog_put_offer(files, &own);
+            free(path);
         }
     }
 }

@@ -12,6 +12,7 @@
 #include "trust/lines.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 #include "wire/peermsg.h"
 
 const char *lanmsg_text(json_t *object, const char *name)
@@ -93,24 +94,35 @@ json_t *lanmsg_write_offer(const struct catalog_offer *o)
         "files", (json_int_t)o->files, "directory", o->is_directory, "seed",
         o->has_all);
 
+    if (o->path != NULL) {
+        json_object_set_new(row, "path", json_string(o->path));
+    }
     free(text);
     return row;
 }
 
 bool lanmsg_read_offer(json_t *row, struct catalog_offer *out)
 {
+    const char *path = json_string_value(json_object_get(row, "path"));
     struct err e = {0};
 
     *out = (struct catalog_offer){
         .is_directory = json_is_true(json_object_get(row, "directory")),
         .has_all = json_is_true(json_object_get(row, "seed")),
     };
-    return read_number(row, "files", &out->files) &&
-           read_number(row, "pieces", &out->piece_count) &&
-           read_number(row, "piece_length", &out->piece_length) &&
-           listing_read_known(
-               lanmsg_text(row, "listing"), lanmsg_text(row, "signer"),
-               lanmsg_text(row, "signature"), &out->listing, &e) == 0;
+    if (!read_number(row, "files", &out->files) ||
+        !read_number(row, "pieces", &out->piece_count) ||
+        !read_number(row, "piece_length", &out->piece_length) ||
+        listing_read_known(
+            lanmsg_text(row, "listing"), lanmsg_text(row, "signer"),
+            lanmsg_text(row, "signature"), &out->listing, &e) != 0) {
+        return false;
+    }
+    if (path != NULL && !out->is_directory &&
+        manifest_listed_path_fits(path, out->listing.name)) {
+        out->path = path;
+    }
+    return true;
 }
 
 json_t *lanmsg_write_forwarded(const struct lanmsg_forwarded *f)

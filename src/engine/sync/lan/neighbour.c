@@ -9,6 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
@@ -231,6 +232,18 @@ bool neighbour_describe(struct core *c, const struct index_row *row,
            out->listing.signature[0] != '\0';
 }
 
+char *neighbour_served_path(struct core *c, const struct index_row *row)
+{
+    struct manifest *m =
+        !row->is_directory && catalog_paths_may_be_served(row->name)
+            ? transfer_read_manifest(c, row)
+            : NULL;
+    char *path = m != NULL ? manifest_listed_path(m->info, m->info_size) : NULL;
+
+    manifest_free(m);
+    return path;
+}
+
 static bool is_in_common_group(const struct neighbour *n,
                                const struct index_row *row)
 {
@@ -246,27 +259,42 @@ static bool is_for_him(const struct neighbour *n, const struct index_row *row,
            !is_gone(n, group_find_id(n->core, row->group_id), &out->listing);
 }
 
-static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows,
-                     json_t *forwarded)
+static size_t path_size(const struct catalog_offer *o)
 {
+    return o->path != NULL ? strlen(o->path) + 1 : 0;
+}
+
+/* Returns the bytes of the paths that it has added. */
+static size_t add_item(struct neighbour *n, const uint8_t *hash, json_t *rows,
+                       json_t *forwarded)
+{
+    const struct index_row *row = index_active(n->core->index, hash);
+    size_t bytes = 0;
     struct lanmsg_forwarded others;
     struct catalog_offer own;
     char hex[CARD_HASH_SIZE];
 
     hex_encode(hash, MANIFEST_HASH, hex);
-    if (is_for_him(n, index_active(n->core->index, hash), &own)) {
+    if (is_for_him(n, row, &own)) {
+        char *path = neighbour_served_path(n->core, row);
+
+        own.path = path;
+        bytes += path_size(&own);
         map_put(n->told, hash, MANIFEST_HASH, n);
         json_array_append_new(rows, lanmsg_write_offer(&own));
+        free(path);
     } else if (map_remove(n->told, hash, MANIFEST_HASH) != NULL) {
         json_array_append_new(rows, json_string(hex));
     }
     if (n->is.ops->forward(n->is.line, hex, &others)) {
+        bytes += path_size(&others.offer);
         map_put(n->passed, hash, MANIFEST_HASH, n);
         json_array_append_new(forwarded, lanmsg_write_forwarded(&others));
     } else if (map_remove(n->passed, hash, MANIFEST_HASH) != NULL) {
         json_array_append_new(forwarded, json_string(hex));
     }
     introduce(n, hex);
+    return bytes;
 }
 
 static bool take_due(struct neighbour *n, size_t *cursor,
@@ -292,8 +320,12 @@ static void on_soon(void *arg)
     while (count < NEIGHBOUR_BATCH && take_due(n, &cursor, hashes[count])) {
         count++;
     }
-    for (size_t i = 0; i < count; i++) {
-        add_item(n, hashes[i], rows, forwarded);
+    for (size_t i = 0, bytes = 0; i < count; i++) {
+        if (bytes < NEIGHBOUR_PATHS) {
+            bytes += add_item(n, hashes[i], rows, forwarded);
+        } else {
+            map_put(n->due, hashes[i], MANIFEST_HASH, n);
+        }
     }
     talk_notify(n->is.talk, "lan.items",
                 json_pack("{s:o,s:o,s:b}", "items", rows, "forwarded",
@@ -677,12 +709,18 @@ static bool is_signed(const struct neighbour *n, const struct listing *l)
     return n->is.ops->is_checked(n->is.line, l) || listing_is_signed(l);
 }
 
-/* `entry` begins with an offer, and is taken. */
+/* Store a copy of the struct of `size` bytes that begins with `o`. The path is
+ * copied into the same allocation. */
 static void keep(struct neighbour *n, struct map *offers,
-                 struct catalog_offer *entry)
+                 const struct catalog_offer *o, size_t size)
 {
+    struct catalog_offer *entry = mem_alloc(size + path_size(o));
     const struct listing *l = &entry->listing;
 
+    memcpy(entry, o, size);
+    if (o->path != NULL) {
+        entry->path = memcpy((char *)entry + size, o->path, path_size(o));
+    }
     *n->is.total += map_get_text(offers, l->hash) == NULL;
     free(map_put_text(offers, l->hash, entry));
     introduce(n, l->hash);
@@ -720,7 +758,7 @@ static bool take_offer(struct neighbour *n, json_t *row)
     is_new = old == NULL || old->has_all != o.has_all ||
              !listing_equal(&old->listing, l);
     if (is_new) {
-        keep(n, n->offers, mem_dup(&o, sizeof o));
+        keep(n, n->offers, &o, sizeof o);
         n->is.ops->on_offer(n->is.line, l);
     }
     return true;
@@ -759,8 +797,7 @@ static bool take_forwarded(struct neighbour *n, json_t *row)
     if (has_room_for(n, n->forwarded, l) && !is_gone(n, group_of(n, l), l)) {
         count_holders(n, map_get_text(n->forwarded, l->hash), -1);
         count_holders(n, &f, 1);
-        old = mem_dup(&f, sizeof f);
-        keep(n, n->forwarded, &old->offer);
+        keep(n, n->forwarded, &f.offer, sizeof f);
     }
     return true;
 }

@@ -26,6 +26,7 @@ struct talk;
 
 enum {
     NEIGHBOUR_BATCH = 16,     /* files in one message */
+    NEIGHBOUR_PATHS = 2048,   /* bytes of paths after which it takes no more */
     NEIGHBOUR_FILES = 200000, /* that are kept of one */
     NEIGHBOUR_TOTAL = 400000, /* and of all */
 };
@@ -112,5 +113,8 @@ void neighbour_retell_all(struct neighbour *n, const struct neighbour *of,
 /* What this computer tells of an item; false when it does not offer it. */
 bool neighbour_describe(struct core *c, const struct index_row *row,
                         struct catalog_offer *out);
+
+/* Returns the path for that offer, which needs the manifest; free(). */
+char *neighbour_served_path(struct core *c, const struct index_row *row);
 
 #endif /* P2P_ENGINE_NEIGHBOUR_H */

@@ -9,11 +9,14 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/catalog_paths.h"
+#include "engine/sync/transfer/filelist.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
+#include "util/path_tree.h"
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
@@ -22,7 +25,7 @@ struct served_subtree {
     char *path;         /* with a last slash; or NULL */
     struct map *chosen; /* a set of "BY/NAME"; NULL: all */
     struct map *lost;   /* "BY/NAME" -> NAME */
-    bool has_told;
+    char *misplaced;    /* the first item whose listed path is false; or NULL */
 };
 
 struct served_subtree *served_subtree_new(const char *prefix, const char *path)
@@ -40,6 +43,7 @@ void served_subtree_free(struct served_subtree *s)
     if (s != NULL) {
         free(s->prefix);
         free(s->path);
+        free(s->misplaced);
         map_free(s->chosen, NULL);
         map_free(s->lost, free);
         free(s);
@@ -48,8 +52,10 @@ void served_subtree_free(struct served_subtree *s)
 
 char *served_subtree_name(const struct served_subtree *s)
 {
-    return s->path != NULL ? mem_strndup(s->path, strlen(s->path) - 1)
-                           : name_fold_path(s->prefix);
+    const char *prefix = s->path != NULL ? s->path : s->prefix;
+
+    return path_tree_label(prefix, 0,
+                           strchr(prefix, '/') != NULL ? strlen(prefix) : 0);
 }
 
 bool served_subtree_has_path(const struct served_subtree *s)
@@ -91,6 +97,11 @@ static int choose_named(struct served_subtree *s, const struct catalog *k,
     return e->code;
 }
 
+static bool is_listed_below(const struct catalog_file *f, const char *prefix)
+{
+    return f != NULL && f->path != NULL && path_tree_is_below(f->path, prefix);
+}
+
 int served_subtree_choose(struct served_subtree *s, const struct catalog *k,
                           const char *names, struct err *e)
 {
@@ -98,6 +109,13 @@ int served_subtree_choose(struct served_subtree *s, const struct catalog *k,
 
     if (names != NULL) {
         return choose_named(s, k, names, e);
+    }
+    if (strchr(s->prefix, '/') != NULL) {
+        for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
+            if (f->publisher != NULL && is_listed_below(f, s->prefix)) {
+                served_subtree_add(s, f->by, f->name);
+            }
+        }
     }
     for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
         if (f->publisher != NULL && served_subtree_covers(s, f->by, f->name)) {
@@ -127,29 +145,39 @@ bool served_subtree_covers(const struct served_subtree *s, const char *by,
     if (s->path != NULL) {
         return catalog_paths_may_be_below(name, s->prefix);
     }
-    return name_fold_is_below(name, s->prefix) &&
-           (s->chosen == NULL || is_chosen(s, by, name));
+    return s->chosen != NULL ? is_chosen(s, by, name)
+                             : path_tree_is_below(name, s->prefix);
 }
 
 bool served_subtree_contains(const struct served_subtree *s,
                              const struct manifest *m)
 {
-    return s == NULL || s->path == NULL ||
-           (m->served_path != NULL &&
-            strncmp(m->served_path, s->path, strlen(s->path)) == 0);
+    char *listed;
+    bool contains;
+
+    if (s == NULL || s->path == NULL) {
+        return true;
+    }
+    listed = name_escape_path(m->served_path != NULL ? m->served_path : "");
+    contains = path_tree_is_below(listed, s->path);
+    free(listed);
+    return contains;
 }
 
 bool served_subtree_admits(struct served_subtree *s, struct core *c,
                            const char *group, const struct manifest *m)
 {
+    const struct catalog *k;
+    char hash[CARD_HASH_SIZE];
+
     if (served_subtree_contains(s, m)) {
         return true;
     }
-    if (!s->has_told && name_fold_is_below(m->name, s->prefix)) {
-        s->has_told = true;
-        core_notice(c, NOTICE_WARNING, group, m->name,
-                    _("%s is left out: it is not really in %s"), m->name,
-                    s->path);
+    k = filelist_loaded(c->files, group);
+    hex_encode(m->hash, MANIFEST_HASH, hash);
+    if (s->misplaced == NULL && k != NULL &&
+        is_listed_below(catalog_get(k, hash), s->path)) {
+        s->misplaced = mem_strdup(m->name);
     }
     return false;
 }
@@ -172,6 +200,10 @@ char *served_subtree_describe_lost(const struct served_subtree *s)
     const char *name;
     char *first, *text;
 
+    if (s != NULL && s->misplaced != NULL) {
+        return mem_printf(_("%s is left out: it is not really in %s"),
+                          s->misplaced, s->path);
+    }
     if (count == 0) {
         return NULL;
     }

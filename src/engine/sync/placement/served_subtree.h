@@ -13,8 +13,9 @@ struct err;
 struct served_subtree;
 struct manifest;
 
-/* The files whose manifests put them below `path`. If that is NULL, the items
- * that lists show below `prefix` (util/name_fold.h). */
+/* The files whose manifests put them below the listed `path`, which has the
+ * flat `prefix` (catalog_paths.h). Without `path`, the items whose names begin
+ * with `prefix`; or, if that ends in a slash, whose listed paths do. */
 struct served_subtree *served_subtree_new(const char *prefix, const char *path);
 void served_subtree_free(struct served_subtree *s); /* NULL is allowed. */
 
@@ -43,8 +44,8 @@ bool served_subtree_covers(const struct served_subtree *s, const char *by,
 bool served_subtree_contains(const struct served_subtree *s,
                              const struct manifest *m);
 
-/* The same for a download. A notice tells of the
- * first item that lists show in the directory, but that lies elsewhere. */
+/* The same for a download. An item that is listed in the directory, but lies
+ * elsewhere, counts as lost. */
 bool served_subtree_admits(struct served_subtree *s, struct core *c,
                            const char *group, const struct manifest *m);
 

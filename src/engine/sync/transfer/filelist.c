@@ -95,14 +95,15 @@ static void tell_news(const struct group_list *s)
         }
     }
     if (count == 1 && last->is_version) {
-        char *text = lately_version_text(last->publisher, last->name, NULL);
+        char *text =
+            lately_version_text(last->publisher, catalog_path(last), NULL);
 
         core_notice(c, NOTICE_INFO, group, last->name, "%s", text);
         free(text);
     } else if (count == 1) {
         core_notice(c, NOTICE_INFO, group, last->name,
-                    _("%s shared %s with %s"), last->publisher, last->name,
-                    group);
+                    _("%s shared %s with %s"), last->publisher,
+                    catalog_path(last), group);
     } else if (count > 1 && is_by_one) {
         core_notice(c, NOTICE_INFO, group, NULL,
                     ngettext("%s shared %u file with %s",
@@ -740,6 +741,7 @@ static void fill_row(const struct group_list *list,
     row->name =
         transfer_row_label(s->core, s->catalog, s->group, &l, f->publisher);
     row->item_name = mem_strdup(l.name);
+    row->served_path = mem_strdup(f->path);
     row->publisher = mem_strdup(f->publisher);
     row->credit = filelist_credit(s->core, s->group, f);
     row->hash = mem_strdup(f->hash);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "msgq/rows_fold.h"
+#include "msgq/rows_tree.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
@@ -9,21 +9,24 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-const char *rows_fold_name(const struct row_file *f)
+const char *rows_tree_path(const struct row_file *f)
 {
+    if (f->served_path != NULL) {
+        return f->served_path;
+    }
     return f->item_name != NULL ? f->item_name : f->name;
 }
 
-void rows_fold(struct name_fold *out, const struct rows *files,
+void rows_tree(struct path_tree *out, const struct rows *files,
                const char *prefix)
 {
-    const char **names = mem_calloc(files->count, sizeof(const char *));
+    const char **paths = mem_calloc(files->count, sizeof(const char *));
 
     for (size_t i = 0; i < files->count; i++) {
-        names[i] = rows_fold_name(&files->files[i]);
+        paths[i] = rows_tree_path(&files->files[i]);
     }
-    name_fold_make(out, names, files->count, prefix);
-    free(names);
+    path_tree_make(out, paths, files->count, prefix);
+    free(paths);
 }
 
 static uint32_t count_here(const struct row_file *f)
@@ -35,8 +38,8 @@ static uint32_t count_here(const struct row_file *f)
            (f->state == TRANSFER_SHARING || f->state == TRANSFER_STOPPED);
 }
 
-struct row_file rows_fold_sum(const struct rows *files,
-                              const struct name_fold_entry *directory)
+struct row_file rows_tree_sum(const struct rows *files,
+                              const struct path_tree_entry *directory)
 {
     const struct row_file *first = &files->files[directory->members[0]];
     struct row_file sum = {.group = first->group,
