@@ -1,10 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A namesake of a private entry is held back only if there is evidence of a move or a copy."""
+import fcntl
+import os
 import shutil
+import signal
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from typing import IO
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
@@ -37,6 +42,32 @@ def cleaned_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
     (folder.top / 'review/notes').write_text('for everybody')
     folder.move('review', 'final')
     folder.expect('a b c final/text final/notes', 'a later namesake beside the same files')
+
+
+def take_lease(file: IO[str]) -> bool:
+    try:
+        return fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK) == 0
+    except BlockingIOError:  # the client still has the file open
+        return False
+
+
+def renamed_during_scan(lab: Lab, anna: Client, bob: Client) -> None:
+    """A lease stops the scan in one directory while the other, which it has yet to enter, is
+    renamed. The scan then sees neither name."""
+    folder = Folder(anna, MODES[0], 'a b c one/notes two/notes', '/one/notes\n/two/notes')
+    first, second = (name for name in os.listdir(folder.top) if name in ('one', 'two'))
+    folder.ignore('# nothing', first)
+    folder.expect('a b c', 'the first version')
+    with ThreadPoolExecutor() as pool, open(folder.top / first / '.p2pignore') as gate:
+        fcntl.fcntl(gate, fcntl.F_SETSIG, signal.SIGURG)
+        wait_for(lambda: take_lease(gate), 'the lease')
+        share = pool.submit(anna.do, MODES[0] % folder.top)
+        wait_for(lambda: fcntl.fcntl(gate, fcntl.F_GETLEASE) != fcntl.F_WRLCK, 'the scan')
+        folder.move(second, 'three')
+    share.result()
+    (folder.top / 'draft').write_text('edited since')
+    folder.move('draft', 'three/notes')
+    folder.expect('a b c', 'the next scan follows the move')
 
 
 def arrived_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
@@ -442,7 +473,7 @@ PARTS = {**{part.__name__: [part]
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
-                         arrived_and_renamed)},
+                         arrived_and_renamed, renamed_during_scan)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

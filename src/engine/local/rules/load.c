@@ -28,6 +28,12 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
         unpublished_files_open(r) < 0) {
         (void)lastignore_fail_read(&r->err);
     }
+    if (setup->remembers) {
+        moved_store_begin(r, moved_records(r));
+    }
+    if (setup->remembers && r->unpublished != NULL) {
+        moved_store_begin(r, r->unpublished->records);
+    }
     return r;
 }
 

@@ -142,20 +142,21 @@ static void store_present(const struct record_update *u,
                           struct private_record *record)
 {
     const int dir = directories_open_at(u->r, record->path);
+    const bool is_search = u->is_search && (dir >= 0 || !record->was_in_place);
     struct private_entry *h;
     size_t cursor = 0;
 
     if (dir < 0 && directories_exists(u->r, record->path)) { /* unreadable */
         return;
     }
-    if (u->is_search) {
+    if (is_search) {
         note_departures(u, dir, record);
         while ((h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
             h->is_dropped = !stays(u, dir, h);
         }
     }
     /* A later walk may still need the old samples, to find a moved entry. */
-    private_record_sample(record, dir, u->is_search);
+    private_record_sample(record, dir, is_search);
     record->is_damaged = false;
     private_record_store(u->r->batch, u->all, record, record);
     fd_close(dir);
@@ -189,7 +190,7 @@ static bool needs_update(const struct record_update *u,
         return false;
     }
     return u->is_whole || map_get_text(r->directories, inside) != NULL ||
-           has_moved_entry(record) || !directories_exists(r, record->path);
+           has_moved_entry(record) || !record->was_in_place;
 }
 
 /* Which names are private is known only at the end of the walk. */
@@ -205,6 +206,17 @@ static void add_public_namesakes(const struct record_update *u)
             (void)private_records_note(
                 u->all, directories_parent(u->r, path)->absolute, &h);
         }
+    }
+}
+
+void moved_store_begin(const struct rules *r, struct private_records *all)
+{
+    struct private_record *record;
+    size_t cursor = 0;
+
+    while ((record = map_next(all->present, &cursor, NULL, NULL)) != NULL) {
+        record->was_in_place = directories_inside(r, record->path) != NULL &&
+                               directories_exists(r, record->path);
     }
 }
 

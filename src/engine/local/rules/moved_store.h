@@ -6,6 +6,11 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
+/* Note which recorded directories of the folder exist before the walk. One that
+ * moves during the walk may be missed under both names, so it is sought again.
+ */
+void moved_store_begin(const struct rules *r, struct private_records *all);
+
 /* Store the records in r->batch. `is_whole`: the walk has skipped no directory.
  * `is_search`: it would have met any entry that has moved, so the recorded ones
  * that are missing count as departed. */

@@ -85,6 +85,7 @@ struct private_record {
     /* Not stored. */
     char *key;         /* of its row, or NULL */
     struct buf stored; /* the row as it was loaded */
+    bool was_in_place; /* its directory, when the walk began */
 };
 
 struct private_records {
