@@ -16,6 +16,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/rules.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "util/err.h"
@@ -187,16 +188,9 @@ char *webfolder_free_name(const struct webfolder *f, const char *folder,
 /* Numbers of inodes are used again at once. */
 static uint64_t birth_of(int fd)
 {
-#ifdef STATX_BTIME
-    struct statx x;
+    const uint64_t ns = (uint64_t)mounts_birth_ns(fd, ".");
 
-    if (statx(fd, "", AT_EMPTY_PATH, STATX_BTIME, &x) == 0 &&
-        (x.stx_mask & STATX_BTIME) != 0) {
-        return (uint64_t)x.stx_btime.tv_sec << 32 | x.stx_btime.tv_nsec;
-    }
-#endif
-    (void)fd;
-    return 0;
+    return ns / 1000000000 << 32 | ns % 1000000000;
 }
 
 static uint64_t stamp_at(int parent, const char *path)

@@ -75,21 +75,31 @@ uint64_t mounts_id(int dir, const char *path)
                : 0;
 }
 
+static bool is_fat(const struct statfs *disk)
+{
+    return disk->f_type == MSDOS_SUPER_MAGIC || disk->f_type == EXFAT_TYPE;
+}
+
 int64_t mounts_birth_ns(int dir, const char *path)
 {
+    int64_t ns = 0;
 #ifdef STATX_BTIME
     const int64_t second_ns = 1000000000;
+    const int fd = openat(dir, path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    struct statfs disk;
     struct statx x;
 
-    if (statx(dir, path, AT_SYMLINK_NOFOLLOW, STATX_BTIME, &x) == 0 &&
+    if (fd >= 0 && fstatfs(fd, &disk) == 0 && !is_fat(&disk) &&
+        statx(fd, "", AT_EMPTY_PATH, STATX_BTIME, &x) == 0 &&
         (x.stx_mask & STATX_BTIME) != 0 && x.stx_btime.tv_sec > 0 &&
         x.stx_btime.tv_sec < INT64_MAX / second_ns) {
-        return x.stx_btime.tv_sec * second_ns + x.stx_btime.tv_nsec;
+        ns = x.stx_btime.tv_sec * second_ns + x.stx_btime.tv_nsec;
     }
+    fd_close(fd);
 #endif
     (void)dir;
     (void)path;
-    return 0;
+    return ns;
 }
 
 uint64_t mounts_directory_id(int dir, const char *path)
@@ -149,8 +159,7 @@ static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
 static bool is_windows_disk(const struct statfs *disk,
                             const struct stat *status)
 {
-    return disk->f_type == MSDOS_SUPER_MAGIC || disk->f_type == EXFAT_TYPE ||
-           disk->f_type == NTFS_TYPE ||
+    return is_fat(disk) || disk->f_type == NTFS_TYPE ||
            (disk->f_type == FUSE_TYPE && major(status->st_dev) != 0);
 }
 
@@ -185,7 +194,7 @@ enum mounts_modes mounts_find_modes(int dir)
     if (fstatfs(dir, &disk) < 0) {
         return MODES_STORED;
     }
-    if (disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE) {
+    if (is_fat(&disk)) {
         return MODES_FIXED;
     }
     /* 9p and vboxsf show a host's disk, such as that of Windows under WSL2. */

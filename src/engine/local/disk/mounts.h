@@ -21,12 +21,15 @@ enum mounts_match {
  * Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
-/* Returns the file's birth time, or 0 if the file system keeps none. */
+/* Returns the file's birth time, or 0 if the file system keeps none. That
+ * includes FAT and exFAT, whose creation times change: exFAT resets that of a
+ * directory at each rename into it. */
 int64_t mounts_birth_ns(int dir, const char *path);
 
 /* Returns an id that distinguishes a directory from all others on its disk, and
  * survives renames. Inode numbers are reused, so it includes the birth time.
- * Returns 0 if the file system keeps none, or on failure. */
+ * On FAT and exFAT the id can change, so only a match proves something. Returns
+ * 0 if the file system reports no birth time, or on failure. */
 uint64_t mounts_directory_id(int dir, const char *path);
 
 /* Returns a persistent identity of the disk or bind-mounted directory that

@@ -184,8 +184,13 @@ static int64_t find_swap_ns(struct profiledb *db, const char *key,
         const bool has_same_birth = unpack_number(&u) == (uint64_t)birth_ns;
         const bool has_same_path = text_equal(unpack_text(&u), real);
 
-        ns = has_same_birth && has_same_path ? (int64_t)unpack_number(&u)
-                                             : clock_wall_ms() * 1000000;
+        /* If the disk has no birth times, a stored one proves nothing, and
+         * neither does the swap that was inferred from it. */
+        if (has_same_path && has_same_birth) {
+            ns = (int64_t)unpack_number(&u);
+        } else if (!has_same_path || birth_ns != 0) {
+            ns = clock_wall_ms() * 1000000;
+        }
     }
     free(value);
     return ns;
