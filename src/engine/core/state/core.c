@@ -168,7 +168,9 @@ static const struct saying {
     {"your request is waiting already",
      N_("your request is waiting already; the owner or an admin has to let "
         "you in")},
-    {"the name is taken", N_("this name is taken; choose another one")},
+    {"the name is taken",
+     N_("this name is taken; if it is yours, use 'login', or else choose "
+        "another one")},
     {"there is a group of this name",
      N_("a group of this name exists already; choose another name")},
 };

@@ -647,6 +647,14 @@ static void warn_if_weak(struct login *l)
 static const login_step enter_steps[] = {
     reach, stretch, fetch, plan_enter, seal, commit, greet, check_let_in, NULL};
 
+static bool is_registered(const struct login *l)
+{
+    const struct profile *p = l->core->profile;
+
+    return profile_deposit(p, l->target) != NULL &&
+           twin_equal(profile_user(p), l->user);
+}
+
 /* The name may be taken by oneself, from another computer. */
 static void on_applied(void *arg, int code, const char *text, json_t *result)
 {
@@ -656,6 +664,9 @@ static void on_applied(void *arg, int code, const char *text, json_t *result)
     (void)result;
     if (code != P2P_EEXIST || !l->may_enter) {
         deposit_settle(d, d);
+        if (code == P2P_EEXIST && is_registered(l)) {
+            text = _("this name is already yours; you are logged in with it");
+        }
         proceed(l, code, text);
         return;
     }

@@ -95,16 +95,27 @@ static void keep_new_group(struct errand *e)
     errand_certify(e, tell_host);
 }
 
+static void refuse_name(struct errand *e, const struct group *g)
+{
+    const struct roster_member *me = group_me(g);
+
+    task_end(&e->task, P2P_EEXIST,
+             me != NULL && me->role == ROSTER_OWNER
+                 ? _("a group of this name is already yours; see 'groups'")
+                 : "there is a group of this name");
+}
+
 static void create(struct errand *e)
 {
+    const struct group *namesake = route_group(e->task.core, e->pin, e->name);
     struct err err = {0};
     uint32_t one = 1;
     json_t *params;
 
     if (profile_card(e->task.core->profile) == NULL) {
         task_end(&e->task, P2P_ENOTLOGIN, NULL);
-    } else if (route_group(e->task.core, e->pin, e->name) != NULL) {
-        task_end(&e->task, P2P_EEXIST, "there is a group of this name");
+    } else if (namesake != NULL) {
+        refuse_name(e, namesake);
     } else if (sign_first_entry(e, &err) < 0) {
         task_end(&e->task, err.code, err.text);
     } else {
