@@ -339,8 +339,12 @@ static void resolve_group(struct operands *o)
     struct core *c = o->task.core;
     struct command *command = o->task.command;
     struct index_row *row;
-    const int rv = transfer_row_choose(c, command->group, command->name, &row,
-                                       &(struct err){0});
+    struct err e = {0};
+    const int rv =
+        command_takes_place(command->kind)
+            ? transfer_row_choose_copy(c, command->group, command->name, &row,
+                                       &e)
+            : transfer_row_choose(c, command->group, command->name, &row, &e);
 
     if (rv == 0 && command->group == NULL && c->session != NULL &&
         strchr(command->name, '/') != NULL && has_namesake(c, row)) {

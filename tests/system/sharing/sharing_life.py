@@ -246,8 +246,8 @@ def stopped(lab, giver, taker):
     giver.do('unpublish club stop.bin')
     check('stop.bin' not in [r['name'] for r in third.do('list_files club')],
           'an unpublished item is not listed')
-    wait_for(lambda: third.transfer('stop.bin') is None and
-             taker.transfer('stop.bin') is None, 'all to stop serving it')
+    wait_for(lambda: all('withdrawn' in str(one.transfer('stop.bin')['reason'])
+                         for one in (third, taker)), 'all to stop serving it')
     check(is_refused(door), 'and not served')
     check(os.path.exists(third.home + '/stop.bin') and os.path.exists(source),
           'every copy stays on its disk')

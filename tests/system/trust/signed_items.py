@@ -44,7 +44,7 @@ def one_name_twice(lab, anna, bob, carl):
           'they are told apart on this computer, too')
     bob.refused('unpublish club anna/notes', 'not_authorised')
     bob.do('unpublish club bob/notes')
-    wait_for(lambda: len(carl.do('show_downloads')) == 1, 'the withdrawal')
+    wait_for(lambda: len(carl.do('list')) == 1, 'the withdrawal')
     check(files(carl)['notes']['publisher'] == 'anna', 'the other one stays')
     check(sha256(lab.path('bob.txt')) == sums['bob'],
           "the tracker's word deletes no data")

@@ -209,7 +209,7 @@ def stopped(lab: Lab, anna: Client, bob: Client) -> None:
 def withdrawn(lab: Lab, anna: Client, bob: Client) -> None:
     good = damage(lab, anna, bob)
     anna.do('unpublish club album')
-    wait_for(lambda: not bob.do('show_downloads'), 'the withdrawal')
+    wait_for(lambda: 'withdrawn' in str(bob.transfer('album')['reason']), 'the withdrawal')
     mend(bob)
     check(tree(bob.home + '/album') == good, 'also after she has withdrawn the damage')
 

@@ -42,10 +42,13 @@
 
 static struct index_row *watched(const struct core_front *f)
 {
-    if (f == NULL || f->group == NULL || f->name == NULL) {
-        return NULL;
+    struct index_row *row = NULL;
+
+    if (f != NULL && f->group != NULL && f->name != NULL) {
+        (void)transfer_row_choose_copy(f->core, f->group, f->name, &row,
+                                       &(struct err){0});
     }
-    return transfer_row_named(f->core, f->group, f->name);
+    return row;
 }
 
 /* The peers of its item come with the tick; other screens ask for theirs. */

@@ -293,11 +293,11 @@ static enum obstacle judge(struct core *c, const struct index_row *row)
                !transfer_is_going(row->transfer) &&
                !follow_status_covers(c, row) &&
                transfer_row_named(c, row->group, row->name) == NULL) {
-        return OBSTACLE_WITHDRAWN; /* no list shows it */
+        return OBSTACLE_WITHDRAWN;
     }
     if (obstacle != OBSTACLE_NONE &&
         (transfer_is_going(row->transfer) || sharing_is_at(c, row) ||
-         transfer_row_is_hidden(c, row))) {
+         transfer_row_is_withdrawn(row) || transfer_row_is_hidden(c, row))) {
         return OBSTACLE_NONE;
     }
     return obstacle;

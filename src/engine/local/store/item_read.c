@@ -449,6 +449,17 @@ int item_load_listing(struct profiledb *db, struct index_key key,
     return rv;
 }
 
+bool item_is_unwanted(struct profiledb *db, struct index_key key)
+{
+    const struct stored s = item_reading(db, key);
+    struct index_row row;
+    uint8_t *value = item_get_row(&s, &row);
+    const bool is_unwanted = value != NULL && row.wish == INDEX_NOT_WANTED;
+
+    free(value);
+    return is_unwanted;
+}
+
 struct walk {
     struct profiledb *db;
     item_row_cb found;

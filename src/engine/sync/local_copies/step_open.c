@@ -64,7 +64,13 @@ void local_copies_add_restored(struct core *c, struct item_record *r,
     if (row != NULL) {
         transfer_wake(c, row, r);
     } else {
-        row = add_row(c, r);
+        struct index_row restored;
+
+        itemrow_of(r, &restored);
+        if (item_is_unwanted(profile_db(c->profile), key)) {
+            restored.wish = INDEX_NOT_WANTED;
+        }
+        row = step_row_add(c, &restored);
         transfer_adopt(c, row, r, FILEJOB_DISK, NULL, 0);
     }
     step_role_assign(c, (struct role_change){row->name, row, false, request});

@@ -31,10 +31,18 @@ enum { PLACES_BYTES = 65536 /* more than a screen has room for */ };
 
 /* ---- Finding ------------------------------------------------------------ */
 
+bool transfer_row_is_withdrawn(const struct index_row *row)
+{
+    return row->wish == INDEX_NOT_WANTED && row->is_paused &&
+           row->role == INDEX_MAIN;
+}
+
+/* A withdrawn download has its name for as long as its files may exist. */
 static bool has_name(const struct index_row *row, const char *group)
 {
-    return (row->wish != INDEX_NOT_WANTED || !row->is_paused ||
-            row->role == INDEX_FURTHER) &&
+    const bool is_missing = row->is_away && !row->is_unmounted;
+
+    return !(transfer_row_is_withdrawn(row) && is_missing) &&
            (group == NULL || strcmp(row->group, group) == 0);
 }
 
@@ -50,26 +58,39 @@ static bool is_called(const struct index_row *row, const char *group,
     return listing_is_called(&l, row->publisher, words);
 }
 
-static struct index_row *next_called(struct core *c, const char *group,
-                                     const char *words, struct index_row *row)
+/* A search among the withdrawn downloads, or among all other rows. */
+struct row_query {
+    const char *group, *words;
+    bool is_withdrawn;
+};
+
+static struct index_row *next_called(struct core *c, const struct row_query *q,
+                                     struct index_row *row)
 {
     do {
-        row = index_named(c->index, listing_name_in(words), row);
-    } while (row != NULL && !is_called(row, group, words));
+        row = index_named(c->index, listing_name_in(q->words), row);
+    } while (row != NULL &&
+             (transfer_row_is_withdrawn(row) != q->is_withdrawn ||
+              !is_called(row, q->group, q->words)));
     return row;
 }
 
-struct index_row *transfer_row_named(struct core *c, const char *group,
-                                     const char *name)
+static struct index_row *find_newest(struct core *c, const struct row_query *q)
 {
     struct index_row *row = NULL, *found = NULL;
 
-    while ((row = next_called(c, group, name, row)) != NULL) {
+    while ((row = next_called(c, q, row)) != NULL) {
         if (found == NULL || row->serial > found->serial) {
             found = row;
         }
     }
     return found;
+}
+
+struct index_row *transfer_row_named(struct core *c, const char *group,
+                                     const char *name)
+{
+    return find_newest(c, &(struct row_query){group, name, false});
 }
 
 char *transfer_row_label(struct core *c, const struct catalog *k,
@@ -142,16 +163,17 @@ static int refuse_namesakes(struct core *c, const struct index_row *a,
     return P2P_EINVAL;
 }
 
-int transfer_row_choose(struct core *c, const char *group, const char *name,
-                        struct index_row **out, struct err *e)
+static int choose(struct core *c, const struct row_query *q,
+                  struct index_row **out, struct err *e)
 {
+    const char *name = q->words;
     struct index_row *row = NULL;
 
-    *out = transfer_row_named(c, group, name);
+    *out = find_newest(c, q);
     if (*out == NULL) {
         return err_set(e, P2P_ENOENT, _("%s is not on this computer"), name);
     }
-    while ((row = next_called(c, group, name, row)) != NULL) {
+    while ((row = next_called(c, q, row)) != NULL) {
         if (strcmp(row->group, (*out)->group) != 0) {
             return err_set(e, P2P_EINVAL,
                            _("%s is in %s and in %s; say which group you mean"),
@@ -162,6 +184,21 @@ int transfer_row_choose(struct core *c, const char *group, const char *name,
         }
     }
     return 0;
+}
+
+int transfer_row_choose(struct core *c, const char *group, const char *name,
+                        struct index_row **out, struct err *e)
+{
+    return choose(c, &(struct row_query){group, name, false}, out, e);
+}
+
+int transfer_row_choose_copy(struct core *c, const char *group,
+                             const char *name, struct index_row **out,
+                             struct err *e)
+{
+    const bool is_withdrawn = transfer_row_named(c, group, name) == NULL;
+
+    return choose(c, &(struct row_query){group, name, is_withdrawn}, out, e);
 }
 
 /* For a copy that is known to be unavailable, only the spelling is compared, so
@@ -199,7 +236,7 @@ int transfer_row_of_command(struct core *c, const struct command *command,
                             struct index_row **out, struct err *e)
 {
     const char *words = command->name;
-    const int rv = transfer_row_choose(c, command->group, words, out, e);
+    const int rv = transfer_row_choose_copy(c, command->group, words, out, e);
     struct index_row *row = NULL, *other = NULL;
 
     if (command->at == NULL &&
@@ -376,6 +413,9 @@ void transfer_row_fill_listed(struct core *c, const struct catalog *k,
     transfer_fill_description(copy_describe(c, row), out);
     if (row->role == INDEX_FURTHER && row->pending == NULL) {
         fill_further(c, k, row, out);
+    }
+    if (transfer_row_is_withdrawn(row) && !row->is_away) {
+        mem_set_string(&out->reason, _("it was withdrawn from its group"));
     }
     free(out->name);
     out->name = label_of(c, k, row);

@@ -28,8 +28,14 @@ struct index_row *transfer_row_named(struct core *c, const char *group,
 int transfer_row_choose(struct core *c, const char *group, const char *name,
                         struct index_row **out, struct err *e);
 
-/* Like transfer_row_choose() for the item that `command` names. With --at it
- * finds the copy at that path, which may be a secondary one. */
+/* The two functions above skip withdrawn downloads. This one takes such a
+ * download if no other copy has the name. */
+int transfer_row_choose_copy(struct core *c, const char *group,
+                             const char *name, struct index_row **out,
+                             struct err *e);
+
+/* Like transfer_row_choose_copy() for the item that `command` names. With --at
+ * it finds the copy at that path, which may be a secondary one. */
 int transfer_row_of_command(struct core *c, const struct command *command,
                             struct index_row **out, struct err *e);
 
@@ -54,8 +60,10 @@ bool transfer_row_is_whole(const struct index_row *row);
  * transfer_row_label(). */
 void transfer_row_fill(struct core *c, const struct index_row *row,
                        struct row_transfer *out);
-/* Whether lists leave the row out, because it is withdrawn, or an update is
- * about to replace it. */
+/* Whether this is the main copy of an item that has left its group's list. */
+bool transfer_row_is_withdrawn(const struct index_row *row);
+/* Whether lists leave the row out, because it is withdrawn and its files are
+ * gone, or an update is about to replace it. */
 bool transfer_row_is_hidden(struct core *c, const struct index_row *row);
 
 /* The newest secondary copy of the item of `first` that is offered and not

@@ -405,8 +405,10 @@ void transfer_refuse_unfit(struct transfer *t, uint64_t request)
 void transfer_refuse_outdated(struct transfer *t, uint64_t request)
 {
     core_reply(t->core, request, P2P_ENOENT,
-               _("this version is no longer shared; 'get' brings "
-                 "the newest"));
+               t->row->wish == INDEX_NOT_WANTED
+                   ? _("it was withdrawn from its group")
+                   : _("this version is no longer shared; 'get' brings "
+                       "the newest"));
 }
 
 void transfer_refuse_waiters(struct transfer *t, enum transfer_goal goal,
