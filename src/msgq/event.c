@@ -40,6 +40,7 @@ static const struct rowfield fields[] = {
     PART(TEXT, "name", name),
     ENUM("part", part, EVENT_CHANGES),
     PART(TEXT, "gone", gone),
+    PART(TEXT, "without_copy", without_copy),
     ENUM("phase", progress.phase, TRANSFER_PUBLISHING),
     PART(U64, "done", progress.done),
     PART(U64, "total", progress.total),
@@ -117,6 +118,7 @@ void event_free(struct event *e)
     free(e->group);
     free(e->name);
     free(e->gone);
+    free(e->without_copy);
     rows_close(&e->rows);
     free(e->session.tracker);
     free(e->session.user);

@@ -139,6 +139,10 @@ struct event {
     struct rows rows;
     enum event_part part; /* ROWS */
     char *gone;           /* EVENT_CHANGES: keys of rows, one a line; or NULL */
+    /* REPLY with ROWS_COPIES: the members without a copy, or NULL if that is
+     * not known. Each line has an item's name and its members, separated by
+     * tabs. */
+    char *without_copy;
     struct event_progress progress;
     struct event_session session;
     struct event_pieces pieces;

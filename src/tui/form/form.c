@@ -381,6 +381,10 @@ void form_rows(struct ui *ui, const char *title, const char *about,
         return;
     }
     d = form_table(title, about, &e->rows);
+    if (e->without_copy != NULL && e->text != NULL) {
+        dialog_add_blank(d);
+        dialog_add_text(d, e->text);
+    }
     if (e->rows.kind == ROWS_HISTORY) {
         struct part *list = dialog_part(d, "row");
 

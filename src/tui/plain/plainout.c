@@ -533,6 +533,27 @@ static void lines_json(struct jsonout *j, const char *lines,
     jsonout_end_array(j);
 }
 
+/* `lines` is as in event.without_copy. */
+static void without_copy_json(struct jsonout *j, const char *lines)
+{
+    char *all = mem_strdup(lines), *rest = all, *line;
+
+    jsonout_begin_array(j);
+    while ((line = strsep(&rest, "\n")) != NULL && rest != NULL) {
+        jsonout_begin_object(j);
+        jsonout_member(j, "name", strsep(&line, "\t"));
+        jsonout_key(j, "users");
+        jsonout_begin_array(j);
+        while (line != NULL) {
+            jsonout_string(j, strsep(&line, "\t"));
+        }
+        jsonout_end_array(j);
+        jsonout_end_object(j);
+    }
+    jsonout_end_array(j);
+    free(all);
+}
+
 static void left_out_json(struct jsonout *j, const char *list)
 {
     struct leftout_entry entry;
@@ -686,6 +707,10 @@ void plainout_json(struct buf *out, const char *command,
     if (reply->code == 0 || reply->rows.kind == ROWS_COPIES) {
         jsonout_key(&j, "result");
         result_json(&j, &reply->rows);
+    }
+    if (reply->without_copy != NULL) {
+        jsonout_key(&j, "without_copy");
+        without_copy_json(&j, reply->without_copy);
     }
     if (reply->code != 0) {
         jsonout_key(&j, "error");

@@ -376,20 +376,26 @@ void task_end(struct task *t, int code, const char *text)
     free(copy);
 }
 
+void task_end_event(struct task *t, struct event *reply)
+{
+    struct core *c = t->core;
+
+    reply->request = t->command->request;
+    task_free(t);
+    core_warn_if_old(c, reply->request, reply->rows.kind);
+    core_post(c, reply);
+}
+
 void task_end_with(struct task *t, int code, const char *text,
                    struct rows *rows)
 {
-    struct core *c = t->core;
     struct event *e = event_new(EVENT_REPLY);
 
-    e->request = t->command->request;
     e->code = code;
     e->text = mem_strdup(text);
     e->rows = *rows;
     rows_init(rows, ROWS_NONE);
-    task_free(t);
-    core_warn_if_old(c, e->request, e->rows.kind);
-    core_post(c, e);
+    task_end_event(t, e);
 }
 
 void task_end_rows(struct task *t, struct rows *rows)

@@ -101,6 +101,7 @@ void task_end(struct task *t, int code, const char *text);
 void task_end_rows(struct task *t, struct rows *rows);
 void task_end_with(struct task *t, int code, const char *text,
                    struct rows *rows);
+void task_end_event(struct task *t, struct event *reply); /* takes `reply` */
 
 /* Free the task, because somebody else answers its command. */
 void task_free(struct task *t);

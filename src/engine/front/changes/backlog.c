@@ -9,6 +9,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/unshared.h"
+#include "engine/front/copies/copy_answer.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -299,7 +300,7 @@ static void await_copies(struct flush *f)
                                  index_get_hex(c->index, f->hash) != row;
 
     if (f->hash != NULL && !has_new_version) {
-        task_end_rows(&f->task, &f->copies);
+        copy_answer_wait(&f->task, 0, NULL, &f->copies);
         return;
     }
     copywait_run(c, f->task.command, is_ahead, on_confirmed);

@@ -7,6 +7,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/front/command/errand.h"
+#include "engine/front/copies/copy_answer.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -166,7 +167,7 @@ static void ask(struct copy_query *q)
     json_t *hashes;
 
     if (q->done == q->files.count) {
-        task_end_rows(&q->task, &q->rows);
+        copy_answer_list(&q->task, &q->rows, &q->files);
         return;
     }
     hashes = json_array();

@@ -10,6 +10,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/state/task.h"
+#include "engine/front/copies/copy_answer.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/front/copies/remove_command.h"
 #include "engine/group/catalog/catalog.h"
@@ -81,8 +82,10 @@ static bool on_stop(void *wait)
     if (e->code == P2P_ECANCELED) {
         (void)err_set(e, e->code, _("computers that confirmed %s: %zu of %zu"),
                       w->task.command->name, w->rows.count, goal_of(w));
+        copy_answer_wait(&w->task, e->code, e->text, &w->rows);
+    } else {
+        task_end(&w->task, e->code, e->text);
     }
-    task_end(&w->task, e->code, e->text);
     return true;
 }
 
