@@ -16,6 +16,7 @@
 #include "engine/core/state/login.h"
 #include "engine/core/state/pause_text.h"
 #include "engine/core/state/task.h"
+#include "engine/front/status/status_set_aside.h"
 #include "engine/front/status/statusalert.h"
 #include "engine/front/status/statusarchive.h"
 #include "engine/front/status/statuscause.h"
@@ -80,6 +81,8 @@ struct status {
     size_t trackers;        /* of the account, at the last look */
     bool is_census_old;
     bool needs_engine, has_mirrors_or_rules;
+    bool has_set_aside, is_checking_set_aside;
+    int64_t set_aside_checked_ms;
 };
 
 static int64_t now_of(const struct status *s)
@@ -243,7 +246,7 @@ static bool may_last(void *status, const struct row_status *entry)
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     }
     if (text_equal(entry->cause, UPDATENEWS_CONFLICT)) {
-        return !entry->is_dismissed;
+        return !entry->is_dismissed && !status_set_aside_is_note(entry);
     }
     if (is_unseen && has_stall_ended(s, entry)) {
         return false;
@@ -501,6 +504,7 @@ static bool find_causes(struct status *s, struct rows *found)
 {
     struct core *c = s->core;
     char *followed = follow_status_names(c, NULL);
+    bool may_change;
 
     note_new_trackers(s);
     diary_take_notes(c->diary, found); /* may_last() keeps them */
@@ -519,7 +523,21 @@ static bool find_causes(struct status *s, struct rows *found)
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;
     statusremoval_add(c, &s->list, found);
     free(followed);
-    return follow_status_add(c, found);
+    may_change = follow_status_add(c, found);
+    /* These come last, since many of them would crowd out other entries. */
+    s->has_set_aside = status_set_aside_add(c, &s->list, found);
+    return may_change || (s->has_set_aside && c->is_watched);
+}
+
+static void on_set_aside_checked(struct core *c);
+
+static void check_set_aside(struct status *s)
+{
+    if (!s->is_checking_set_aside) {
+        s->is_checking_set_aside = true;
+        s->set_aside_checked_ms = now_of(s);
+        status_set_aside_check(s->core, on_set_aside_checked);
+    }
 }
 
 static void show(struct status *s)
@@ -572,8 +590,14 @@ static void on_timer(void *status)
 {
     struct status *s = status;
 
-    if (!s->core->is_stopping) {
-        derive(s, true);
+    if (s->core->is_stopping) {
+        return;
+    }
+    derive(s, true);
+    /* Only for a screen, so that an idle disk can sleep. */
+    if (s->has_set_aside && s->core->is_watched &&
+        now_of(s) - s->set_aside_checked_ms >= POLL_MS) {
+        check_set_aside(s);
     }
 }
 
@@ -685,16 +709,21 @@ static void reply(struct core *c, const struct command *command)
     }
 }
 
-/* A `status` that waits for the lists of some groups. */
+/* A `status` that waits for the lists of some groups, or for the check of the
+ * files that were set aside. */
 struct status_query {
     struct task task;
     unsigned lists;
+    bool awaits_set_aside;
 };
 
 static void forget_lists(void *task)
 {
     filelist_forget(((struct status_query *)task)->task.core->files, task);
 }
+
+static const struct task_type query_task = {.size = sizeof(struct status_query),
+                                            .clear = forget_lists};
 
 static void end_recount(void *task)
 {
@@ -713,9 +742,25 @@ static void on_list(void *task, int code, const char *text,
     (void)code; /* the last count will do */
     (void)text;
     (void)k;
-    if (--r->lists == 0) {
+    if (--r->lists == 0 && !r->awaits_set_aside) {
         task_set_alarm(&r->task, 0, end_recount);
     }
+}
+
+static void on_set_aside_checked(struct core *c)
+{
+    if (c->status == NULL) {
+        return;
+    }
+    c->status->is_checking_set_aside = false;
+    for (struct status_query *r = tasks_next(c, &query_task, NULL); r != NULL;
+         r = tasks_next(c, &query_task, &r->task)) {
+        r->awaits_set_aside = false;
+        if (r->lists == 0) {
+            task_set_alarm(&r->task, 0, end_recount);
+        }
+    }
+    core_touch_status(c);
 }
 
 /* The name to ask the tracker for, or NULL if its last count will do. */
@@ -739,8 +784,6 @@ static const char *choose_recount(const struct status *s,
 /* The tracker sends counts of copies only to a screen, or when it is asked. */
 void status_run(struct core *c, const struct command *command)
 {
-    static const struct task_type type = {.size = sizeof(struct status_query),
-                                          .clear = forget_lists};
     struct status *s = c->status;
     const struct statuscensus_group *g;
     struct status_query *r = NULL;
@@ -749,13 +792,19 @@ void status_run(struct core *c, const struct command *command)
     if (s->census.groups == NULL) {
         derive(s, true);
     }
+    if (s->has_set_aside && command->options == 0) {
+        r = task_new(c, command, &query_task);
+        r->awaits_set_aside = true;
+        task_set_alarm(&r->task, PATIENCE_MS, end_recount);
+        check_set_aside(s);
+    }
     while (command->options == 0 &&
            (g = map_next(s->census.groups, &cursor, NULL, NULL)) != NULL) {
         const char *name = choose_recount(s, g);
 
         if (name != NULL && route_is_open(c, g->name) &&
             (command->group == NULL || text_equal(command->group, g->name))) {
-            r = r != NULL ? r : task_new(c, command, &type);
+            r = r != NULL ? r : task_new(c, command, &query_task);
             r->lists++;
             task_set_alarm(&r->task, PATIENCE_MS, end_recount);
             filelist_ask(c->files, g->name, name, on_list, r);

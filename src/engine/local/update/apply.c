@@ -26,6 +26,7 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/set_aside.h"
 #include "engine/local/update/update_patterns.h"
 #include "engine/local/store/provenance.h"
 #include "util/bitfield.h"
@@ -749,6 +750,15 @@ static char *make_notice(const struct planner *p, unsigned kept,
                             p->stay, directory, p->t->new->file_name);
 }
 
+static void note_set_aside(const struct planner *p, const char *relative)
+{
+    const struct item_record *r = p->t->new;
+    char *path = mem_join(r->directory, relative);
+
+    set_aside_add(p->t->db, &(struct set_aside_file){path, r->group, r->name});
+    free(path);
+}
+
 /* Fill in the result from the steps that were carried out. PLAN_KEPT steps are
  * then dropped from the stored ones, so that the user is told only once. */
 static int take_results(struct planner *p)
@@ -766,12 +776,17 @@ static int take_results(struct planner *p)
     u = (struct unpack){buf_head(&p->done), buf_length(&p->done), false};
     while (planfile_unpack(&u, &s)) {
         if (s.action == PLAN_KEPT) {
+            const bool is_journal = s.from[sidecar_stem(s.from)] != '\0';
+
             /* A database with its journals counts as one file. Its own step
              * comes after theirs. */
             if (kept == 0 || apply_is_kept(p, first, NULL)) {
                 first = s.from;
             }
-            kept += s.from[sidecar_stem(s.from)] == '\0';
+            kept += !is_journal;
+            if (!is_journal && !apply_is_kept(p, s.from, NULL)) {
+                note_set_aside(p, s.from);
+            }
             continue;
         }
         if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
@@ -785,8 +800,7 @@ static int take_results(struct planner *p)
         plan_save_done(p->t->db, p->t->old, &p->steps);
     }
     p->out->notice = make_notice(p, kept, first);
-    p->out->is_conflict =
-        p->stay > 0 || (kept > 0 && !apply_is_kept(p, first, NULL));
+    p->out->is_conflict = p->stay > 0;
     apply_update_kept(p);
     return rv;
 }

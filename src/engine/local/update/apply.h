@@ -47,8 +47,7 @@ struct apply_result {
      * are updated too. */
     struct bitfield *added;
     char *notice; /* about the user's own files, for core_notice(); or NULL */
-    /* Whether the notice is about the user's edits, and not only about files
-     * that --keep has kept. */
+    /* Whether files stay outdated because the user has changed them. */
     bool is_conflict;
     unsigned trashed; /* files moved from the staging to the trash */
     unsigned removed; /* files that the author deleted, now in the trash */
