@@ -51,7 +51,7 @@ static struct item_record *held;
 static char notice[TEXT];
 static size_t built_count;
 static int renames_left = -1; /* then all fail, as after a crash */
-static bool lacks_exchange;
+static bool lacks_exchange, refuses_unlink;
 static int renames;        /* that were tried */
 static int failing_rename; /* this one fails, as on a full disk */
 
@@ -78,6 +78,10 @@ static int check_lasting(long result)
 
 int unlinkat(int dir, const char *path, int flags)
 {
+    if (refuses_unlink) {
+        errno = EIO;
+        return -1;
+    }
     return check_lasting(syscall(SYS_unlinkat, dir, path, flags));
 }
 
@@ -624,8 +628,51 @@ static void changed_link_of_the_user_stays(void **unused)
     set_day(0);
     download("a=@b b=1 c=2");
     assert_int_equal(unlink(at("top/a")) | symlink("mine", at("top/a")), 0);
+    begin_watch("a=@b", "a=@c");
     assert_int_equal(update("a=@c b=1 c=2", FOLLOWS), 0);
+    end_watch();
     assert_tree("a" KEPT "=@mine a=@c b=1 c=2");
+}
+
+static void edit_a(void)
+{
+    download("a=1 b=2");
+    write_file("top/a", "mine");
+}
+
+/* The new file is built, or moves there. */
+static void name_of_an_edited_file_is_never_free(void **unused)
+{
+    static const char *const versions[] = {"a=3 b=2", "a=2"};
+
+    (void)unused;
+    set_day(0);
+    for (size_t i = 0; i < sizeof versions / sizeof *versions; i++) {
+        char *result = mem_printf("a" KEPT "=mine %s", versions[i]);
+
+        edit_a();
+        begin_watch("a=1 b=2", versions[i]);
+        assert_int_equal(update(versions[i], FOLLOWS), 0);
+        end_watch();
+        assert_tree(result);
+        lacks_exchange = true;
+        edit_a();
+        assert_int_equal(update(versions[i], FOLLOWS), 0);
+        lacks_exchange = false;
+        assert_tree(result);
+        for (int cut = 0; cut < 3; cut++) { /* a crash at each step */
+            edit_a();
+            renames_left = cut;
+            refuses_unlink = true;
+            (void)update(versions[i], FOLLOWS);
+            refuses_unlink = false;
+            renames_left = -1;
+            plan_resume_all(db);
+            assert_tree(result);
+            item_base_drop(db, held);
+        }
+        free(result);
+    }
 }
 
 static void shifted_names_are_never_free(void **unused)
@@ -856,6 +903,7 @@ int main(void)
         TEST(move_and_swap_take_one_rename),
         TEST(changed_link_always_has_a_target),
         TEST(changed_link_of_the_user_stays),
+        TEST(name_of_an_edited_file_is_never_free),
         TEST(shifted_names_are_never_free),
         TEST(rule_8_nothing_through_a_link),
         TEST(update_sets_dates_and_modes),

@@ -338,3 +338,64 @@ int move_exchange(struct move_path a, struct move_path b)
     fd_close(one.dir);
     return rv;
 }
+
+static bool is_same_inode(struct move_path a, struct move_path b)
+{
+    struct stat one, other;
+
+    return beneath_stat(a.dir, a.path, &one) == 0 &&
+           beneath_stat(b.dir, b.path, &other) == 0 &&
+           one.st_dev == other.st_dev && one.st_ino == other.st_ino;
+}
+
+/* All paths are single names, except `whole_aside`, which is the same file as
+ * `aside`. The old entry is deleted only under a name that duplicates `aside`.
+ */
+static int displace(struct move_path new, struct move_path old,
+                    struct move_path aside, struct move_path whole_aside)
+{
+    /* After a crash, the second name may exist already. */
+    if (!is_same_inode(old, aside) &&
+        linkat(old.dir, old.path, aside.dir, aside.path, 0) < 0) {
+        return -1;
+    }
+    if (sync_path(whole_aside) == 0 && move_exchange(new, old) == 0) {
+        if (is_same_inode(new, aside)) {
+            (void)unlinkat(new.dir, new.path, 0);
+            return 0;
+        }
+        (void)move_exchange(new, old); /* the user has just replaced it */
+    }
+    if (is_same_inode(old, aside)) {
+        (void)unlinkat(aside.dir, aside.path, 0);
+    }
+    return -1;
+}
+
+int move_displace(struct move_path path, struct move_path aside,
+                  const struct move_successor *successor)
+{
+    const struct move_path old = open_parent(path, false);
+    const struct move_path spare = open_parent(aside, true);
+    struct move_path new = {.dir = -1};
+    char temporary[NAME_MAX];
+    int rv = -1;
+
+    if (old.dir >= 0 && spare.dir >= 0 && successor->link != NULL) {
+        prepare_temporary(old.dir, temporary);
+        if (symlinkat(successor->link, old.dir, temporary) == 0) {
+            rv = displace((struct move_path){old.dir, temporary}, old, spare,
+                          aside);
+        }
+        if (rv < 0 && extras_is_link(old.dir, temporary, successor->link)) {
+            (void)unlinkat(old.dir, temporary, 0);
+        }
+    } else if (old.dir >= 0 && spare.dir >= 0) {
+        new = open_parent(successor->file, false);
+        rv = new.dir < 0 ? -1 : displace(new, old, spare, aside);
+    }
+    fd_close(new.dir);
+    fd_close(spare.dir);
+    fd_close(old.dir);
+    return rv;
+}

@@ -41,4 +41,17 @@ void move_finish(struct move_path from, struct move_path to);
  * this. */
 int move_exchange(struct move_path a, struct move_path b);
 
+/* A file that is to be moved, or else the text of a new symbolic link. */
+struct move_successor {
+    struct move_path file;
+    const char *link;
+};
+
+/* Move the file or link at `path` to `aside`, and put `successor` in its place,
+ * so that `path` exists all the time. That needs hard links and
+ * move_exchange(); after a failure the caller must use two moves. A crash may
+ * leave the old entry with two names, the second at `successor->file`. */
+int move_displace(struct move_path path, struct move_path aside,
+                  const struct move_successor *successor);
+
 #endif /* P2P_ENGINE_MOVE_H */

@@ -387,13 +387,13 @@ static bool swaps(const struct node *h)
     return other != NULL && other->to != NULL && other->to->old == h;
 }
 
-static void take_name(struct planner *p, const struct node *w)
+static void take_name(struct planner *p, struct node *w)
 {
     char *key = spelling_key(w->f.path);
 
     add_directories(p->taken, key, p);
     map_put(p->taken, key, strlen(key), p);
-    map_put(p->taken, key, strlen(key) + !w->f.is_directory, p);
+    map_put(p->taken, key, strlen(key) + !w->f.is_directory, w);
     free(key);
 }
 
@@ -480,7 +480,7 @@ static bool replaces_link(const struct node *w)
 static bool replaces_file(const struct planner *p, const struct node *w)
 {
     return is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
-           (w->from == NULL || !p->keeps);
+           (w->from == NULL || !p->keeps || !apply_may_keep(p, &w->old->f));
 }
 
 /* Plan the step that puts `w` at its path. */

@@ -74,7 +74,8 @@ struct planner {
     struct buf early; /* the steps of nodes with `moves_early` */
     struct buf steps;
     /* A set of the spelling_key() of each path that the steps create, with its
-     * parents. Anything but a directory is also entered with its final NUL. */
+     * parents. Anything but a directory is also entered with its final NUL,
+     * which leads to its wanted node. */
     struct map *taken;
     /* A set of the directories of the new version, if any held entry leaves its
      * path. */
@@ -144,6 +145,9 @@ void apply_keep_databases(struct planner *p, struct buf *steps);
 /* ---- apply_keep.c: kept files, and the leftovers of an exclusion ---- */
 
 bool apply_is_revert(const struct planner *p);
+
+/* Whether --keep applies to a file such as `f`. */
+bool apply_may_keep(const struct planner *p, const struct planfile *f);
 
 /* Nothing records who could read a deleted directory of an original, so a
  * revert brings it back for its owner alone. Call apply_make_private() before

@@ -73,10 +73,10 @@ void apply_unkeep(struct planner *p, const char *path)
     free(map_remove_text(p->kept, relative(path)));
 }
 
-/* Whether --keep applies to `f`. A stale journal would corrupt its database,
+/* A stale journal would corrupt its database,
  * and a stale file in a hidden directory such as .git would confuse its
  * program. */
-static bool may_keep(const struct planner *p, const struct planfile *f)
+bool apply_may_keep(const struct planner *p, const struct planfile *f)
 {
     const char *hidden = strstr(f->path, "/.");
     const bool is_journal = f->path[sidecar_stem(f->path)] != '\0' &&
@@ -125,6 +125,16 @@ static bool is_held(const struct planner *p, const struct kept_file *f)
     return h != NULL && h->fate != FATE_STAYS;
 }
 
+/* Whether a step puts a regular file at exactly `path`. */
+static bool has_successor(const struct planner *p, const char *path)
+{
+    char *key = spelling_key(path);
+    const struct node *w = map_get(p->taken, key, strlen(key) + 1);
+
+    free(key);
+    return w != NULL && w->f.link == NULL && strcmp(w->f.path, path) == 0;
+}
+
 /* Plan to rename a kept file if the new version needs its name, or that of a
  * directory above it. The PLAN_REMOVE step only deletes empty directories. A
  * leftover that the user has edited leaves the list, and is then treated like
@@ -146,9 +156,11 @@ static void make_way(struct planner *p, struct kept_file *f,
         apply_unkeep(p, path);
     } else if (length > 0 && is_there && S_ISREG(status.st_mode)) {
         to = choose_new_path(p, path, length);
-        planfile_pack(steps, &(struct plan_step){.action = PLAN_KEEP,
-                                                 .old.path = path,
-                                                 .from = to});
+        planfile_pack(
+            steps, &(struct plan_step){.action = PLAN_KEEP,
+                                       .old.path = path,
+                                       .from = to,
+                                       .is_deferred = has_successor(p, path)});
         planfile_pack(steps, &(struct plan_step){
                                  .action = PLAN_REMOVE,
                                  .old = {.path = path, .is_directory = true},
@@ -180,7 +192,7 @@ void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole)
 
     for (struct node *h = p->held; p->keeps && h < p->held + p->held_count;
          h++) {
-        if (h->fate == FATE_OPEN && may_keep(p, &h->f) &&
+        if (h->fate == FATE_OPEN && apply_may_keep(p, &h->f) &&
             (is_whole || apply_find_conflict(p, h->f.path) > 0) &&
             planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now) !=
                 PLANFILE_ABSENT) {

@@ -52,6 +52,8 @@ struct execution {
     /* The set of databases whose steps are skipped, because they were used
      * since the plan was made; or NULL. */
     struct map *changed;
+    /* Of the deferred PLAN_KEEP steps: old path -> new path. */
+    struct map *deferred;
     bool has_ctimes, has_item, has_server;
     const char *date;
     /* `done` has the steps that count as carried out. Those of this run collect
@@ -130,11 +132,14 @@ static int remove_directory(struct move_path at)
     return rv;
 }
 
-/* Rename `path` to `kept`, and record that. An open database fails with EBUSY,
- * since its program finds the journals by their names. */
-static int keep_as(struct execution *r, const char *path, const char *kept)
+/* Rename `path` to `kept`, and record that. Returns 1 if `successor`, which may
+ * be NULL, has taken its place, and 0 if the name is free. An open database
+ * fails with EBUSY, since its program finds the journals by their names. */
+static int keep_as(struct execution *r, const char *path, const char *kept,
+                   const struct move_successor *successor)
 {
     const struct move_path from = at_home(r, path), to = at_home(r, kept);
+    bool is_replaced;
 
     if (sidecar_has_database(from.dir, from.path) &&
         open_writers_find(from.dir, from.path) == OPEN_WRITERS_EXISTS) {
@@ -142,26 +147,41 @@ static int keep_as(struct execution *r, const char *path, const char *kept)
         return -1;
     }
     attributes_make_parents(from.dir, from.path, to.dir, to.path);
-    if (move_file(from, to) < 0) {
+    is_replaced = successor != NULL && !r->has_server &&
+                  move_displace(from, to, successor) == 0;
+    if (!is_replaced && move_file(from, to) < 0) {
         return -1;
     }
     planfile_pack(&r->done,
                   &(struct plan_step){.action = PLAN_KEPT, .from = kept});
-    return beneath_sync_parents(to.dir, to.path, from.path);
+    return beneath_sync_parents(to.dir, to.path, from.path) < 0 ? -1
+                                                                : is_replaced;
+}
+
+/* The name to try for `path` in the attempt `number`, from 1 on; free(). */
+static char *choose_kept_path(const struct execution *r, const char *path,
+                              bool is_directory, int number)
+{
+    const char *planned = map_get_text(r->deferred, path);
+
+    return planned != NULL && number == 1
+               ? mem_strdup(planned)
+               : plan_kept_path(path, is_directory, r->date, number);
 }
 
 /* Move the user's file or directory at `path` aside, to an unused "my changes"
- * name. */
-static int keep(struct execution *r, const char *path, bool is_directory)
+ * name. Returns as keep_as() does. */
+static int keep(struct execution *r, const char *path, bool is_directory,
+                const struct move_successor *successor)
 {
     int rv = -1, number = EEXIST;
 
     for (int i = 1; i < PLAN_NAME_TRIES && rv < 0 &&
                     (number == EEXIST || number == ENOTDIR);
          i++) {
-        char *kept = plan_kept_path(path, is_directory, r->date, i);
+        char *kept = choose_kept_path(r, path, is_directory, i);
 
-        rv = keep_as(r, path, kept);
+        rv = keep_as(r, path, kept, is_directory ? NULL : successor);
         number = errno;
         free(kept);
     }
@@ -169,9 +189,29 @@ static int keep(struct execution *r, const char *path, bool is_directory)
     return rv;
 }
 
-/* Free `path` for a new entry. Whatever is still there, or in place of one of
- * its directories, is the user's, and is moved aside. */
-static int clear_way(struct execution *r, const char *path)
+/* A crash in move_displace() may have left the file that was moved aside from
+ * `path` at `from` as well. Delete that name. */
+static void finish_keeping(const struct execution *r, const char *path,
+                           struct move_path from)
+{
+    bool is_taken = true;
+
+    for (int i = 1; i < PLAN_NAME_TRIES && is_taken; i++) {
+        char *kept = choose_kept_path(r, path, false, i);
+
+        is_taken = exists(at_home(r, kept));
+        if (is_taken) {
+            move_finish(from, at_home(r, kept));
+        }
+        free(kept);
+    }
+}
+
+/* Make way for a new entry at `path`. Whatever is still there, or in place of
+ * one of its directories, is the user's, and is moved aside. Returns as
+ * keep_as() does. */
+static int clear_way(struct execution *r, const char *path,
+                     const struct move_successor *successor)
 {
     char *part = mem_strdup(path), *slash;
     struct stat status;
@@ -181,8 +221,9 @@ static int clear_way(struct execution *r, const char *path)
            (errno == ENOTDIR || errno == ELOOP) &&
            (slash = strrchr(part, '/')) != NULL) {
         *slash = '\0';
+        successor = NULL;
     }
-    rv = rv == 0           ? keep(r, part, S_ISDIR(status.st_mode))
+    rv = rv == 0           ? keep(r, part, S_ISDIR(status.st_mode), successor)
          : errno == ENOENT ? 0
                            : -1;
     free(part);
@@ -202,8 +243,13 @@ static int keep_member(struct execution *r, const struct plan_step *s)
     const bool is_done = exists(to) || exists(at_home(r, database));
 
     free(database);
+    if (s->is_deferred) {
+        free(map_put_text(r->deferred, s->old.path, mem_strdup(s->from)));
+        return 1;
+    }
     move_finish(from, to);
-    return is_done || !exists(from) || keep_as(r, s->old.path, s->from) == 0
+    return is_done || !exists(from) ||
+                   keep_as(r, s->old.path, s->from, NULL) == 0
                ? 1
                : -1;
 }
@@ -346,7 +392,8 @@ static int place(struct execution *r, struct plan_step *s)
     const bool is_aside =
         s->action == PLAN_MOVE && exists(in_trash(r, s->from));
     const bool is_direct = s->action == PLAN_MOVE && !is_aside;
-    const bool has_old = s->replaces_any || s->old.path != NULL;
+    const bool has_old = (s->replaces_any || s->old.path != NULL) &&
+                         map_get_text(r->deferred, s->new.path) == NULL;
     const bool replaces = has_old && !exists(bin);
     const struct move_path from =
         is_aside ? in_trash(r, s->from) : at_home(r, s->from);
@@ -364,8 +411,11 @@ static int place(struct execution *r, struct plan_step *s)
             move_finish(to, bin);
         }
     }
+    if (source == PLANFILE_OTHER) {
+        finish_keeping(r, s->new.path, from);
+    }
     /* A crash came right after the exchange, so `from` is the old file. */
-    if (source == PLANFILE_OTHER && has_old && !is_direct) {
+    if (source == PLANFILE_OTHER && has_old && !is_direct && exists(from)) {
         move_finish(from, bin);
         if (replaces && move_file(from, bin) < 0) {
             return -1;
@@ -377,7 +427,8 @@ static int place(struct execution *r, struct plan_step *s)
     if (rv != 0 || source != PLANFILE_FITS) {
         return rv;
     }
-    return clear_way(r, s->new.path) < 0 || move_file(from, to) < 0
+    rv = clear_way(r, s->new.path, &(struct move_successor){.file = from});
+    return rv < 0 || (rv == 0 && move_file(from, to) < 0)
                ? -1
                : adjust(r, s, STAMP_CHANGED);
 }
@@ -434,6 +485,7 @@ static int replace_link(const struct execution *r, const struct plan_step *s)
 static int make(struct execution *r, struct plan_step *s)
 {
     const struct move_path to = at_home(r, s->new.path);
+    const struct move_successor link = {.link = s->new.link};
     int rv = adjust(r, s, STAMP_PROVEN);
 
     if (rv != 0) {
@@ -442,8 +494,9 @@ static int make(struct execution *r, struct plan_step *s)
     if (s->old.link != NULL && extras_is_link(to.dir, to.path, s->old.link)) {
         return replace_link(r, s);
     }
-    return clear_way(r, s->new.path) < 0 ||
-                   extras_make_one(to.dir, to.path, s->new.link) < 0
+    rv = clear_way(r, s->new.path, s->new.link != NULL ? &link : NULL);
+    return rv < 0 || (rv == 0 &&
+                      extras_make_one(to.dir, to.path, s->new.link) < 0)
                ? -1
                : 1;
 }
@@ -740,6 +793,7 @@ void plan_save_done(struct profiledb *db, const struct item_record *old,
 static void close_place(const struct execution *r)
 {
     map_free(r->changed, NULL);
+    map_free(r->deferred, free);
     free(r->name);
     fd_close(r->top);
     fd_close(r->home);
@@ -756,8 +810,10 @@ static int open_place(struct execution *r, const char *home,
     struct plan_step s;
     int rv = 0;
 
-    *r = (struct execution){
-        .home = open(home, O_PATH | O_DIRECTORY | O_CLOEXEC), .top = -1};
+    *r =
+        (struct execution){.home = open(home, O_PATH | O_DIRECTORY | O_CLOEXEC),
+                           .top = -1,
+                           .deferred = map_new()};
     if (r->home < 0) {
         return err_set_errno(e, errno, _("cannot open %s"), home);
     }

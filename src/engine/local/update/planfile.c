@@ -121,7 +121,12 @@ static void unpack_file(struct unpack *u, struct planfile *f)
 }
 
 /* The bits of one slot of a stored step. */
-enum { MODE_IS_SET = 1, MODE_IS_PRIVATE = 2, FOLLOWS_MOVE = 4 };
+enum {
+    MODE_IS_SET = 1,
+    MODE_IS_PRIVATE = 2,
+    FOLLOWS_MOVE = 4,
+    IS_DEFERRED = 8
+};
 
 void planfile_pack(struct buf *out, const struct plan_step *s)
 {
@@ -136,7 +141,8 @@ void planfile_pack(struct buf *out, const struct plan_step *s)
     pack_number(out, s->sets_date);
     pack_number(out, (s->sets_mode ? MODE_IS_SET : 0) |
                          (s->is_private ? MODE_IS_PRIVATE : 0) |
-                         (s->follows_move ? FOLLOWS_MOVE : 0));
+                         (s->follows_move ? FOLLOWS_MOVE : 0) |
+                         (s->is_deferred ? IS_DEFERRED : 0));
     pack_number(out, s->replaces_any);
 }
 
@@ -156,6 +162,7 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
     s->sets_mode = (mode & MODE_IS_SET) != 0;
     s->is_private = (mode & MODE_IS_PRIVATE) != 0;
     s->follows_move = (mode & FOLLOWS_MOVE) != 0;
+    s->is_deferred = (mode & IS_DEFERRED) != 0;
     s->replaces_any = unpack_number(u) != 0;
     return !u->has_failed;
 }

@@ -71,6 +71,9 @@ struct plan_step {
     /* PLAN_REMOVE: an earlier step moves the file to a free name, so the trash
      * does not expect it. */
     bool follows_move;
+    /* PLAN_KEEP: the move is left to the step that puts another file at
+     * old.path, so that this name is never free. */
+    bool is_deferred;
 };
 
 void planfile_pack(struct buf *out, const struct plan_step *s);
