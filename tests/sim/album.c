@@ -16,6 +16,7 @@
 enum {
     PIECE = 2 * MERKLE_BLOCK,
     PIECES_MAX = 3,
+    EXTRAS_MAX = 3,
     SHORT_TAIL = 512, /* bytes */
     FAMILY = 16, /* contents that differ only in their first block and size */
 };
@@ -152,12 +153,29 @@ static void hash_file(int content, struct manifest_source_file *f,
     }
 }
 
+/* "current" leads to another file in each version. "stable" changes less often,
+ * and some versions lack it. Neither uses the random streams. */
+static void add_links(struct manifest_source *source, unsigned version)
+{
+    struct manifest_source_file *files = source->files;
+    const size_t count = source->file_count;
+
+    files[source->file_count++] = (struct manifest_source_file){
+        .path = "current", .link = files[version % count].path};
+    if (version % 5 != 4) {
+        files[source->file_count++] = (struct manifest_source_file){
+            .path = "stable", .link = files[version / 3 % count].path};
+    }
+}
+
+/* `version` is NULL for additions. */
 static struct manifest *build(struct manifest_source source, unsigned count,
-                              const char *const *paths, const int *contents)
+                              const char *const *paths, const int *contents,
+                              const unsigned *version)
 {
     static const struct manifest_hasher hasher = {sha256_digest,
                                                   merkle_file_root};
-    struct manifest_source_file files[SIM_PATHS_MAX + 1] = {0};
+    struct manifest_source_file files[SIM_PATHS_MAX + EXTRAS_MAX] = {0};
     merkle_hash pieces[SIM_PATHS_MAX][PIECES_MAX];
     struct manifest *m = NULL;
     struct err e = {0};
@@ -171,6 +189,10 @@ static struct manifest *build(struct manifest_source source, unsigned count,
             files[source.file_count].path = paths[i];
             hash_file(contents[i], &files[source.file_count++], pieces[i]);
         }
+    }
+    if (world->setup.has_links && world->is_folder && version != NULL &&
+        source.file_count > 0) {
+        add_links(&source, *version);
     }
     if (world->empty_directory != NULL) {
         files[source.file_count].path = world->empty_directory;
@@ -202,7 +224,7 @@ struct manifest *album_manifest(unsigned version)
     }
     source.parent = parent;
     m = build(source, SIM_PATHS_MAX, album_paths,
-              world->versions[version].contents);
+              world->versions[version].contents, &version);
     manifest_free(parent);
     return m;
 }
@@ -213,7 +235,7 @@ struct manifest *album_additions(void)
     static const char *const paths[SIM_ADDED_FILES] = {"b", "g/h", "n"};
 
     return build((struct manifest_source){.name = SIM_ADDITIONS},
-                 SIM_ADDED_FILES, paths, world->added);
+                 SIM_ADDED_FILES, paths, world->added, NULL);
 }
 
 int album_content_of(const struct manifest_file *f)

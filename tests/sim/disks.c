@@ -27,13 +27,17 @@ bool disks_is_fat(void)
     return world->takes_turns && world->computer == 1 && world->seed % 2 == 1;
 }
 
+bool disks_is_pooled(void)
+{
+    return world->takes_turns && world->computer == 0 && world->seed % 3 == 0;
+}
+
 bool disks_must_copy(int from_dir, int to_dir)
 {
     struct stat from, to;
 
-    return world->takes_turns && world->computer == 0 && world->seed % 3 == 0 &&
-           fstat(from_dir, &from) == 0 && fstat(to_dir, &to) == 0 &&
-           from.st_ino != to.st_ino;
+    return disks_is_pooled() && fstat(from_dir, &from) == 0 &&
+           fstat(to_dir, &to) == 0 && from.st_ino != to.st_ino;
 }
 
 bool disks_is_idle(void)

@@ -138,7 +138,7 @@ WRAP(apply_update);
 
 /* A lost --only word keeps its files even if they move into an excluded
  * directory. lab/destinations.c checks that nothing is fetched for it. */
-static bool is_stray(const struct apply_task *t, const char *path)
+bool keeping_is_stray(const struct apply_task *t, const char *path)
 {
     struct map *strays = map_new();
     bool is;
@@ -163,11 +163,13 @@ static int apply_checked(const struct apply_task *t,
     for (unsigned i = 0; has_filter && i < SIM_PATHS; i++) {
         before[i] = place_content(top, i);
     }
+    continuity_begin(t);
     rv = real_apply_update(t, built, out, e);
+    continuity_end();
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (t->omitted == NULL &&
             keeping_excludes(t->new->filter, album_paths[i]) &&
-            !is_stray(t, album_paths[i])) {
+            !keeping_is_stray(t, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
             if (place_content(top, i) != before[i]) {
                 sim_fail("an update has changed the excluded %s in %s",

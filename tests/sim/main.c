@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--print | --record] [--turns | --scenes | --lab | --ordered |
- *          [--months] (--all | --keep)] [SEEDS [FIRST [SCHEDULE]]]
+/* sim_copy [--print | --record] [--links] [--turns | --scenes | --lab |
+ *          --ordered | [--months] (--all | --keep)] [SEEDS [FIRST [SCHEDULE]]]
  * sim_copy --stories FILE...
  * sim_copy --story FILE [NAME [SCHEDULE]]
  *
@@ -21,6 +21,8 @@
  * selections and the follower's clock (lab/lab.h). Two modes have no text: with
  * --turns the author has two computers (turns.c), and with --scenes each seed
  * plays one rare order of events (scenes.c).
+ *
+ * With --links the author also publishes and changes symbolic links.
  *
  * --record prints what the user sees (record.c), to compare two builds. The
  * stories of --ordered are made for that (ordered_seed.c). SCHEDULE gives each
@@ -347,6 +349,7 @@ static char **read_mode(char **words)
 
     mode.prints = take(&words, "--print");
     world->is_recorded = take(&words, "--record");
+    s->has_links = take(&words, "--links");
     s->has_months = take(&words, "--months");
     s->keeps = take(&words, "--keep");
     s->is_plain = !s->keeps && !take(&words, "--all");
@@ -354,7 +357,8 @@ static char **read_mode(char **words)
         refuse("--months needs --all or --keep");
     }
     if (s->is_plain && take(&words, "--lab")) {
-        *s = (struct story_setup){.is_lab = true, .schedules = 1};
+        *s = (struct story_setup){
+            .is_lab = true, .has_links = s->has_links, .schedules = 1};
         mode.play = lab_seed_play;
     } else if (s->is_plain && take(&words, "--ordered")) {
         s->is_plain = false;

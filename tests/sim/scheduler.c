@@ -141,8 +141,22 @@ static void count_down(const char *before)
 /* Not by the C library's names in C, whose headers may rename them. */
 int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
                   unsigned flags) __asm__("renameat2");
+int sim_renameat(int from_dir, const char *from, int to_dir,
+                 const char *to) __asm__("renameat");
 int sim_unlinkat(int dir, const char *path, int flags) __asm__("unlinkat");
 int sim_fsync(int fd) __asm__("fsync");
+
+static int check_after(const char *operation, long result)
+{
+    continuity_check(operation);
+    return (int)result;
+}
+
+int sim_renameat(int from_dir, const char *from, int to_dir, const char *to)
+{
+    return check_after("a rename",
+                       syscall(SYS_renameat2, from_dir, from, to_dir, to, 0));
+}
 
 int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
                   unsigned flags)
@@ -154,13 +168,14 @@ int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
     }
     sim_trace("  rename %s to %s", from, to);
     repeatable_note_rename(from_dir, from);
-    return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
+    return check_after(
+        "a rename", syscall(SYS_renameat2, from_dir, from, to_dir, to, flags));
 }
 
 int sim_unlinkat(int dir, const char *path, int flags)
 {
     count_down("an unlink");
-    return (int)syscall(SYS_unlinkat, dir, path, flags);
+    return check_after("an unlink", syscall(SYS_unlinkat, dir, path, flags));
 }
 
 /* A kill loses nothing that the kernel has. */

@@ -407,6 +407,7 @@ const struct index_row *apart_row(const struct core *c, unsigned place);
 void keeping_check(void);
 void keeping_accept_changes(void); /* that the user has just made */
 void keeping_note_removal(const struct item_record *r);
+bool keeping_is_stray(const struct apply_task *t, const char *path);
 bool keeping_excludes(const struct file_selection *filter, const char *path);
 
 /* ---- archive.c ---- */
@@ -446,6 +447,13 @@ void obstacles_check(const struct rows *list); /* of `status`, at rest */
 /* Whether the engine has found a copy missing, and always with this verdict. */
 bool verdicts_are_only(const char *word);
 
+/* ---- continuity.c ---- */
+
+/* Around an update. In between, check after each change to a directory. */
+void continuity_begin(const struct apply_task *t);
+void continuity_end(void);
+void continuity_check(const char *operation); /* keeps errno */
+
 /* ---- counters.c ---- */
 
 void counters_add(enum counter counter, unsigned count);
@@ -466,7 +474,8 @@ void turns_run_seed(void);
 
 /* ---- disks.c, about the computer that runs ---- */
 
-bool disks_is_fat(void); /* no links, modes or case, and no ':' in a name */
+bool disks_is_fat(void);    /* no links, modes or case, and no ':' in a name */
+bool disks_is_pooled(void); /* like mergerfs */
 bool disks_must_copy(int from_dir, int to_dir); /* a rename gives EXDEV */
 bool disks_is_idle(void);                       /* its user does nothing */
 

@@ -23,6 +23,7 @@ static const struct {
     FLAG("lab", is_lab),
     FLAG("months", has_months),
     FLAG("keep", keeps),
+    FLAG("links", has_links),
     FLAG("author", is_author),
     FLAG("survivor", is_survivor),
     FLAG("single-file", is_single_file),

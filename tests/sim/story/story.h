@@ -24,6 +24,7 @@
  *   plain          the list of files is played, and there is no `status`
  *   lab            the paths, model and checks of lab/lab.h
  *   months, keep   as the options of sim_copy; "keep" adds --keep to downloads
+ *   links          each version has symbolic links, whose targets change
  *   author         the user is bob, who also publishes from another computer
  *   survivor       carl is the author, until he leaves and bob continues
  *   single-file    the item is one file, whose path is "album"
@@ -188,7 +189,7 @@ struct story_act {
 struct story_setup {
     bool is_plain, is_lab, has_months, keeps, is_author, is_survivor;
     bool is_single_file, has_stick, has_archive_on_stick, keeps_inbox;
-    bool omits_ending;
+    bool has_links, omits_ending;
     uint64_t first_schedule, schedules;
 };
 
