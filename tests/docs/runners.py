@@ -28,6 +28,7 @@ WHOLE_SECTIONS = {
 PICKED = {
     ('docs/backups.md', 'A copy with somebody who must not read it'):
         ('system/box/box_recipes.py', 7),
+    ('docs/box.md', 'A fleet'): ('system/box/box_fleet.py', 13),
     ('docs/box.md', 'Five steps'): ('system/box/box_page.py', 13),
     ('docs/box.md', 'Without a container'): ('system/box/box_page.py', 6),
     ('docs/folders.md', 'Moving an archive'): ('system/follow/follow_moved.py', 2),
