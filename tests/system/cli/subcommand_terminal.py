@@ -234,8 +234,8 @@ def pipes(ann: Shell, bob: Shell) -> None:
             (ann, 'link docs', r'https://\S+\n', 'warning: [^\n]*\n\nFor your friend:\n.*'),
             (bob, 'status', 'Shared from here: nothing\nAuto-download: nothing\n'
              'Who else has what you share: -\n', ''),
-            (ann, 'copies friends docs', copies, ''),
-            (ann, 'wait docs --copies 1', copies, ''),
+            (ann, 'copies friends docs', copies, '(Members without a copy: .*)?'),
+            (ann, 'wait docs --copies 1', copies, '(Members who have not confirmed: .*)?'),
             (ann, 'versions docs', 'VERSION DATE ADDED CHANGED RENAMED REMOVED SIZE HERE\n.*', ''),
             (ann, 'revert docs ' + newest, row, '(warning: The link [^\n]*\n)+[^\n]*\n'),
             (ann, 'trash', 'NAME SIZE SINCE UNTIL\n', ''),
