@@ -44,6 +44,16 @@ def cleaned_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a b c final/text final/notes', 'a later namesake beside the same files')
 
 
+def sorted_out(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b inbox/readme inbox/c.jpg inbox/d.jpg', '/inbox/*.jpg')
+    folder.expect('a b inbox/readme', 'the first version')
+    folder.add('album/e.jpg')
+    shutil.copy(folder.top / 'inbox/c.jpg', folder.top / 'album')
+    (folder.top / 'inbox/c.jpg').unlink()
+    folder.expect('a b inbox/readme album/c.jpg album/e.jpg',
+                  'a file leaves a wildcard for a new album, as in a move to another disk')
+
+
 def take_lease(file: IO[str]) -> bool:
     try:
         return fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK) == 0
@@ -473,7 +483,7 @@ PARTS = {**{part.__name__: [part]
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
-                         arrived_and_renamed, renamed_during_scan)},
+                         arrived_and_renamed, renamed_during_scan, sorted_out)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

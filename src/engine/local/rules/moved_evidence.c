@@ -185,8 +185,11 @@ static bool has_left_wildcard(const struct move_candidate *n,
     const enum old_path old = examine_old_path(n, h);
     const bool was_taken_out = old == OLD_LACKS_ENTRY || old == OLD_WAS_EMPTIED;
 
-    return h->is_wildcard && was_taken_out &&
-           (!n->has_new_parent || own->renamed == own->equal);
+    if (!h->is_wildcard || !was_taken_out) {
+        return false;
+    }
+    return !n->has_new_parent || own->renamed == own->equal ||
+           (old == OLD_LACKS_ENTRY && !may_be_copy(n, h->record));
 }
 
 /* Deleting a single ignored file says nothing about one with other content. And
