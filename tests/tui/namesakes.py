@@ -45,7 +45,11 @@ def main() -> None:
         anna.do('download_file club bob/notes')
         expect(anna, screen, both, both)
         bob.do('unpublish club bob/notes')
-        expect(anna, screen, {'notes'}, {'notes'})
+        expect(anna, screen, {'notes'}, {'notes', 'bob/notes'})
+        screen.type(':copies club notes\n')
+        screen.wait('Members without a copy: bob')
+        screen.keys('Enter')
+        screen.wait('Members without', gone=True)
         share(lab, bob, 200)
         anna.do('download_file club bob/notes')
         # An unfinished download: she would soon list a finished one herself.
