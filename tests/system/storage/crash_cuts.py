@@ -101,7 +101,7 @@ def update(must_copy):
         if must_copy:
             victim.prefix = killat(lab) + ['KILLAT_EXDEV=1']
         trace = record(lab, victim, lambda: victim.do(download))
-        staying = {'same'} if must_copy else {'same', 'changed', 'log', 'log1'}
+        staying = {'same'} if must_copy else {'same', 'changed', 'edited', 'log', 'log1'}
         random = crashlib.seeded()
         for cut in range(len(trace.events) + 1):
             for loss in tracelib.LOSSES:

@@ -348,6 +348,15 @@ static bool is_same_inode(struct move_path a, struct move_path b)
            one.st_dev == other.st_dev && one.st_ino == other.st_ino;
 }
 
+/* Whether deleting the name `old` loses nothing. Both paths are single names.
+ */
+static bool is_duplicate(struct move_path old, struct move_path other)
+{
+    return is_same_inode(old, other) ||
+           (is_copy(old, other, &(struct stat){0}) &&
+            !open_writers_is_active(old.dir, old.path));
+}
+
 /* All paths are single names, except `whole_aside`, which is the same file as
  * `aside`. The old entry is deleted only under a name that duplicates `aside`.
  */
@@ -355,12 +364,12 @@ static int displace(struct move_path new, struct move_path old,
                     struct move_path aside, struct move_path whole_aside)
 {
     /* After a crash, the second name may exist already. */
-    if (!is_same_inode(old, aside) &&
+    if (!is_duplicate(old, aside) &&
         linkat(old.dir, old.path, aside.dir, aside.path, 0) < 0) {
         return -1;
     }
     if (sync_path(whole_aside) == 0 && move_exchange(new, old) == 0) {
-        if (is_same_inode(new, aside)) {
+        if (is_duplicate(new, aside)) {
             (void)unlinkat(new.dir, new.path, 0);
             return 0;
         }
