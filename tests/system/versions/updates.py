@@ -239,13 +239,18 @@ def original(lab, anna, bob):
     check(sha256(lab.path('bobs', 'same')) == before, 'an original stays')
 
 
+def is_withdrawn(f):
+    return [(row['state'], row['reason']) for row in f.rows()] == [
+        ('stopped', 'it was withdrawn from its group')]
+
+
 def rule_2_a_withdrawal_removes_nothing(lab, anna, bob):
     f = Folder(lab, anna, bob, 'withdrawn')
     anna.do('unpublish club withdrawn')
-    wait_for(lambda: f.rows() == [], 'the withdrawal')
+    wait_for(lambda: is_withdrawn(f), 'the withdrawal')
     bob.stop()
     bob.start()
-    check(f.rows() == [] and not bob.ask('download_file club withdrawn')['ok'], 'it is not listed')
+    check(is_withdrawn(f) and not bob.ask('download_file club withdrawn')['ok'], 'it stays so')
     bob.do('leave_group club')
     bob.do('join_group club')
     anna.do('accept_request club bob')
@@ -355,10 +360,10 @@ def kept_order(lab, anna, bob):
 def shared_again(lab, anna, bob):
     f = Folder(lab, anna, bob, 'again')
     anna.do('unpublish club again')
-    wait_for(lambda: f.rows() == [], 'the withdrawal')
+    wait_for(lambda: is_withdrawn(f), 'the withdrawal')
     bob.do('pause')
     bob.do('resume')
-    check(f.rows() == [], 'resuming all does not offer what is withdrawn')
+    check(is_withdrawn(f), 'resuming all does not offer what is withdrawn')
     bob.do('upload_file %s club' % f.copy)
     check([row['state'] for row in f.rows()] == ['sharing'], 'its holder may share it himself')
     anna.do('download_file club again %s/' % lab.path('back'))
