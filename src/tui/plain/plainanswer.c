@@ -351,8 +351,6 @@ static void word_follow(struct answer *a)
 
     if (command_has(a->command, COMMAND_OPTION_ONCE)) {
         SAY(a, _("{Updated} *%s* (%s).\n"), path, units_size(f->used, size));
-    } else if (f->name != NULL && text_equal(a->reply->warning, "no_consent")) {
-        SAY(a, _("Auto-download of *%s* waits for your consent.\n"), f->name);
     } else if (f->name != NULL && f->untouched > 0) {
         SAY(a, _("Auto-download of *%s* is on, but gets nothing for now.\n"),
             f->name);

@@ -131,7 +131,7 @@ def rule_without_consent(alice: Client, client: Client, bob: Shell) -> None:
     for name in 'trip', 'beneath':
         said = converse(bob.program + ['follow', 'club', name], bob.home,
                         dict(bob.environment, NO_COLOR='1'), {})[1]
-        check('--hidden' in said and 'Keeping' not in said, 'it says that it waits: ' + said)
+        check('--hidden' in said and name + ' (.' in said, 'it says what it leaves out: ' + said)
         client.do('unfollow club ' + name)
     check('no_consent' in client.ask('follow club')['warnings'], 'a script is told too')
     note, = wait_for(lambda: [row for row in entries(client, 'behind', 'hidden')

@@ -103,7 +103,8 @@ def rule_9_only_its_own_places(lab, anna, bob, into):
     for name in '.profile', 'deep':
         is_left(bob, name, '--hidden')
     check(os.listdir(into + '/mine') == ['own']
-          and not {'.profile', 'deep'} & set(os.listdir(into)), 'nothing of these is written')
+          and '.profile' not in os.listdir(into) and os.listdir(into + '/deep') == ['a'],
+          'nothing of these is written')
     wait_for(lambda: 'not downloaded' in bob.log(), 'a notice')
     os.unlink(into + '/mine/own')
     check(bob.do('follow club --hidden')[0]['into'] == into, 'a rule keeps its directory')

@@ -62,10 +62,11 @@ def rule_9_later_versions(lab, anna, bob, into):
     is_left(bob, 'would pass --max')
     write(top, 'x/.hook', 3)
     anna.do('upload_file %s club' % top)
+    check(sha256(into + '/album/a') == old, 'that version is not taken')
     bob.do('follow club --max 0')
     is_left(bob, '--hidden')
-    check(sha256(into + '/album/a') == old and sorted(os.listdir(into + '/album')) == list('abc'),
-          'neither version is taken')
+    arrives(into + '/album/a', top + '/a')
+    check(sorted(os.listdir(into + '/album')) == list('abc'), 'the hidden file is left out')
     bob.do('follow club --hidden')
     arrives(into + '/album/x/.hook', top + '/x/.hook')
 

@@ -66,6 +66,7 @@ enum flag {
     /* 16384 is set in some rows of releases up to 0.9: do not reuse it. */
     HAS_SELECTION = 32768,
     HAS_MARKS = 65536,
+    LACKS_HIDDEN = 131072,
 };
 enum { TEXTS = 9 };
 
@@ -84,6 +85,7 @@ static uint64_t flags_of(const struct index_row *r)
            (r->is_retired ? IS_RETIRED : 0U) |
            (r->needs_details ? NEEDS_DETAILS : 0U) |
            (r->lacks_consent ? LACKS_CONSENT : 0U) |
+           (r->lacks_hidden ? LACKS_HIDDEN : 0U) |
            (r->reused > 0 ? HAS_REUSED : 0U);
 }
 
@@ -189,6 +191,7 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .is_withdrawn = (n[FLAGS] & IS_WITHDRAWN) != 0,
         .needs_details = (n[FLAGS] & NEEDS_DETAILS) != 0,
         .lacks_consent = (n[FLAGS] & LACKS_CONSENT) != 0,
+        .lacks_hidden = (n[FLAGS] & LACKS_HIDDEN) != 0,
         .serial = n[SERIAL],
         .size = n[SIZE],
         .signature = n[SIGNATURE],

@@ -86,9 +86,9 @@ struct index_row {
     bool is_retired : 1;   /* paused because of that, not by the user */
     /* The row alone does not describe the copy, so it always has a transfer. */
     bool needs_details : 1;
-    /* Has dotfiles, but only those that need no consent, so none was given
-     * (hidden_consent.h). */
+    /* Its version has dotfiles, but no consent was given (hidden_consent.h). */
     bool lacks_consent : 1;
+    bool lacks_hidden : 1; /* a rule has left files out for lack of consent */
 
     /* Set if the row stands for a download that has not begun (obstacle.h). */
     struct request_wait *pending;

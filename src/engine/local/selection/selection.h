@@ -44,6 +44,9 @@ enum selection_kind {
     /* Only in a pending download: --only of a `get` that was merged with a
      * request without one. It adds files, and narrows nothing. */
     SELECT_MERGED = 'm',
+    /* With SELECT_EVERYTHING: the entries that need consent (hidden_path.h) are
+     * excluded, whatever else selects them. It ends with the last of them. */
+    SELECT_NO_HIDDEN = 'h',
 
     /* The rest are no words, but marks that selection_update() maintains. */
     /* An --only word that matches nothing now. Its stray files follow it. */
@@ -53,7 +56,8 @@ enum selection_kind {
     /* A stray file that its author has changed since. It is not updated. */
     SELECT_OUTDATED = 'o',
     /* A former path of an OUTDATED file. The copy's file stays there while its
-     * word is lost. */
+     * word is lost. Before any LOST mark: a path from which a file has moved to
+     * one that NO_HIDDEN excludes. */
     SELECT_FORMER_PATH = 'f',
     SELECT_VANISHED_ONLY = 'v',    /* a rule's word whose files were deleted */
     SELECT_VANISHED_EXCLUDE = 'x', /* an excluded path that no longer exists */
@@ -142,7 +146,9 @@ bool selection_has(const struct file_selection *s, enum selection_kind kind,
 bool selection_equal(const struct file_selection *a,
                      const struct file_selection *b);
 
-/* Whether `s` has words that exclude files: EXCLUDE or ONLY. */
+/* Whether `s` has the word NO_HIDDEN. */
+bool selection_withholds(const struct file_selection *s);
+/* Whether `s` has words that exclude files: that one, EXCLUDE or ONLY. */
 bool selection_is_filter(const struct file_selection *s);
 /* Whether `s` has marks, of which `status` tells. */
 bool selection_has_marks(const struct file_selection *s);
@@ -200,6 +206,25 @@ void selection_matcher_free(struct selection_matcher *f);
  * entry, or NULL. */
 bool selection_matcher_excludes(struct selection_matcher *f, const char *path,
                                 const char *other, bool is_directory);
+
+/* ---- Hidden files ---- */
+
+/* Returns the first few names that need consent among the entries that `s`
+ * selects, separated by commas, or NULL; free(). The second function says
+ * whether there is any. */
+char *selection_list_hidden(const struct file_selection *s,
+                            const struct manifest *m);
+bool selection_needs_consent(const struct file_selection *s,
+                             const struct manifest *m);
+
+/* The same for the entries that only NO_HIDDEN keeps `s` from selecting. */
+char *selection_list_withheld(const struct file_selection *s,
+                              const struct manifest *m);
+bool selection_lacks_hidden(const struct file_selection *s,
+                            const struct manifest *m);
+
+/* Returns a copy of `s` without NO_HIDDEN. */
+struct file_selection *selection_with_consent(const struct file_selection *s);
 
 /* ---- Choices ---- */
 

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/selection/hidden_path.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -214,20 +215,23 @@ static bool path_matches(struct word_set *set, const char *path,
 /* An entry of a manifest, which may have two paths. */
 struct tested_entry {
     const char *path, *other; /* `other` may be NULL */
-    bool is_directory;
+    bool is_directory, is_link;
 };
 
 static struct tested_entry file_entry(const struct manifest *m, size_t i)
 {
-    return (struct tested_entry){
-        m->files[i].path,
-        m->served_path != NULL ? m->served_path : m->files[i].true_path, false};
+    return (struct tested_entry){.path = m->files[i].path,
+                                 .other = m->served_path != NULL
+                                              ? m->served_path
+                                              : m->files[i].true_path};
 }
 
 static struct tested_entry extra_entry(const struct manifest *m, size_t i)
 {
+    const bool is_link = m->extras[i].target != NULL;
+
     return (struct tested_entry){m->extras[i].path, m->extras[i].true_path,
-                                 m->extras[i].target == NULL};
+                                 !is_link, is_link};
 }
 
 /* `set` may be NULL. */
@@ -308,6 +312,7 @@ static struct word_set *compile(const struct file_selection *s,
 struct selection_matcher {
     struct word_set *exclude, *only, *exceptions; /* or NULL */
     struct map *strays;
+    bool withholds;
 };
 
 void selection_list_strays(const struct file_selection *s,
@@ -328,9 +333,9 @@ struct selection_matcher *selection_matcher_new(const struct file_selection *s,
 {
     struct selection_matcher *f = mem_alloc(sizeof *f);
 
-    *f = (struct selection_matcher){compile(s, m, SELECT_EXCLUDE),
-                                    compile(s, m, SELECT_ONLY),
-                                    compile(s, m, SELECT_EXCEPTION), map_new()};
+    *f = (struct selection_matcher){
+        compile(s, m, SELECT_EXCLUDE), compile(s, m, SELECT_ONLY),
+        compile(s, m, SELECT_EXCEPTION), map_new(), selection_withholds(s)};
     selection_list_strays(s, SELECT_STRAY, f->strays);
     return f;
 }
@@ -355,13 +360,16 @@ static bool excludes(struct selection_matcher *f, struct tested_entry x)
     const bool is_left_out = set_matches(f->exclude, x) ||
                              (f->only != NULL && !set_matches(f->only, x));
 
+    if (f->withholds && hidden_path_length(x.path, x.is_link) > 0) {
+        return true;
+    }
     return is_left_out && !is_exempt(f, x);
 }
 
 bool selection_matcher_excludes(struct selection_matcher *f, const char *path,
                                 const char *other, bool is_directory)
 {
-    return excludes(f, (struct tested_entry){path, other, is_directory});
+    return excludes(f, (struct tested_entry){path, other, is_directory, false});
 }
 
 struct bitfield *selection_files(const struct file_selection *s,

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/selection/hidden_path.h"
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -391,6 +392,25 @@ static void mark_word(struct marking *k, const struct file_selection *w)
     }
 }
 
+/* A file that has moved to a hidden name stays under its old one, until that
+ * name is allowed. `old` are the marks of the past. */
+static void mark_moved_to_hidden(struct marking *k,
+                                 const struct file_selection *old)
+{
+    const uint32_t *successors = k->past->successors;
+
+    for (; old != NULL && old->kind == SELECT_FORMER_PATH; old = old->next) {
+        add_former(k, &k->marks_end, old->text, "");
+    }
+    for (size_t i = 0; successors != NULL && i < k->before.m->file_count; i++) {
+        if (successors[i] != UINT32_MAX && choice_has(k->past->chosen, i) &&
+            hidden_path_length(k->now.m->files[successors[i]].path, false) >
+                0) {
+            add_former(k, &k->marks_end, k->before.m->files[i].path, "");
+        }
+    }
+}
+
 /* Cuts off the marks, which selection_merge() puts last, and returns them. */
 static struct file_selection *take_marks(struct file_selection **s)
 {
@@ -415,6 +435,9 @@ struct file_selection *selection_update(const struct selection_past *past,
                         .now.m = m,
                         .marks_end = &k.marks};
 
+    if (selection_withholds(words) && !selection_needs_consent(NULL, m)) {
+        selection_drop(&words, SELECT_NO_HIDDEN, NULL);
+    }
     if (past->successors == NULL && !selection_has_marks(past->words)) {
         return words;
     }
@@ -429,6 +452,9 @@ struct file_selection *selection_update(const struct selection_past *past,
         } else if (w->kind == SELECT_COVERED_WORD) {
             (void)map_put_text(k.covers, w->text, w);
         }
+    }
+    if (selection_withholds(words)) {
+        mark_moved_to_hidden(&k, old_marks);
     }
     for (const struct file_selection *w = words; w != NULL; w = w->next) {
         mark_word(&k, w);

@@ -120,10 +120,15 @@ bool selection_equal(const struct file_selection *a,
     return a == b;
 }
 
+bool selection_withholds(const struct file_selection *s)
+{
+    return selection_has(s, SELECT_NO_HIDDEN, SELECT_EVERYTHING);
+}
+
 bool selection_is_filter(const struct file_selection *s)
 {
     return selection_has(s, SELECT_EXCLUDE, NULL) ||
-           selection_has(s, SELECT_ONLY, NULL);
+           selection_has(s, SELECT_ONLY, NULL) || selection_withholds(s);
 }
 
 bool selection_is_mark(const struct file_selection *w)

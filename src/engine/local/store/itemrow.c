@@ -39,6 +39,8 @@ static void add_content(const struct item_record *r, struct index_row *out)
 
 void itemrow_of(const struct item_record *r, struct index_row *out)
 {
+    const bool lacks_hidden = selection_lacks_hidden(r->filter, r->manifest);
+
     *out = (struct index_row){
         .group = r->group,
         .group_id = r->listing.group,
@@ -55,7 +57,8 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
         .has_own_name = layout_own_name(r->layout) != NULL ||
                         strcmp(r->file_name, r->manifest->name) == 0 ||
                         strcmp(r->file_name, r->manifest->true_name) == 0,
-        .is_partial = r->chosen != NULL && !bitfield_is_full(r->chosen),
+        .is_partial =
+            lacks_hidden || (r->chosen != NULL && !bitfield_is_full(r->chosen)),
         .has_selection = r->filter != NULL,
         .has_marks = selection_has_marks(r->filter),
         .is_original = r->is_original,
@@ -64,6 +67,7 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
         .is_sequential = r->is_sequential,
         .is_withdrawn = r->is_withdrawn,
         .lacks_consent = r->lacks_consent,
+        .lacks_hidden = lacks_hidden,
         .needs_details = true,
     };
     add_content(r, out);

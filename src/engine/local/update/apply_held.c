@@ -408,8 +408,23 @@ static void hold_former(struct planner *p, struct map *paths)
     }
 }
 
-/* An outdated stray file is a leftover only while a word is lost. Then it is
- * replaced or removed like the other strays. */
+/* The outdated paths of the old version that the new one no longer marks. */
+static struct map *list_released(const struct planner *p)
+{
+    struct map *paths = list_outdated(p->t->old);
+    struct map *marked = list_outdated(p->t->new);
+    size_t at = 0, length;
+    const void *path;
+
+    while (map_next(marked, &at, &path, &length) != NULL) {
+        (void)map_remove(paths, path, length);
+    }
+    map_free(marked, NULL);
+    return paths;
+}
+
+/* An outdated stray file is a leftover only while a word is lost, or its new
+ * name is hidden. Then it is replaced or removed like the other strays. */
 static void hold_outdated(struct planner *p)
 {
     const struct item_record *old = p->t->old;
@@ -420,7 +435,7 @@ static void hold_outdated(struct planner *p)
         selection_has(p->t->new->filter, SELECT_LOST, NULL)) {
         return;
     }
-    paths = list_outdated(old);
+    paths = list_released(p);
     for (size_t i = 0; map_count(paths) > 0 && i < m->file_count; i++) {
         if (map_remove_text(paths, m->files[i].path) != NULL) {
             hold_leftover(

@@ -184,6 +184,7 @@ void reselect_record(struct item_record *r, const struct reselect_task *t)
     if (r->is_original) { /* it excludes nothing */
         selection_add(&changes, SELECT_EXCLUDE, "");
         selection_add(&changes, SELECT_ONLY, "");
+        selection_add(&changes, SELECT_NO_HIDDEN, "");
     }
     d = compare(old->manifest, r->manifest);
     r->filter =

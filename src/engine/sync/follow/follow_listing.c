@@ -35,28 +35,26 @@ enum { NAMED_MAX = 10 /* items in a reason */ };
 char *follow_listing_explain_hidden(const struct follow_rule *r)
 {
     const struct follow_item *i;
-    const char *why = NULL;
     size_t cursor = 0;
     unsigned count = 0;
     char *names = NULL, *some, *text;
 
     while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        if (i->request.obstacle == OBSTACLE_HIDDEN && count++ < NAMED_MAX) {
-            char *name = spelling_shown(i->name);
+        char *item = local_copies_list_hidden(&i->request);
 
-            commalist_add(&names, name);
-            why = count == 1 ? i->request.why
-                             : _("they have hidden names; allow them when you "
-                                 "follow (--hidden)");
-            free(name);
+        if (item != NULL && count++ < NAMED_MAX) {
+            commalist_add(&names, item);
         }
+        free(item);
     }
     if (names == NULL) {
         return NULL;
     }
     some =
         status_first_of(names, count > NAMED_MAX ? count - NAMED_MAX + 1 : 1);
-    text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
+    text = mem_printf(_("Auto-download leaves out hidden files, unless you "
+                        "follow with --hidden: %s"),
+                      some);
     free(some);
     free(names);
     return text;

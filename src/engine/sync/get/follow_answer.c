@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -32,22 +33,43 @@ struct follow_answer {
 static const struct task_type answer_task = {.size =
                                                  sizeof(struct follow_answer)};
 
+/* Only a manifest shows what the rule leaves out of an item. A download knows
+ * that once it has begun. */
+static bool awaits_manifest(const struct rule_request *q)
+{
+    const struct catalog_file *f = local_copies_listed(q);
+    const struct index_row *row = local_copies_rule_row(q);
+    const bool may_be_hidden =
+        q->name[0] == '.' || (f != NULL && f->is_directory);
+
+    if (q->download == NULL) {
+        return false;
+    }
+    if (q->terms->words != NULL &&
+        !local_copies_demand(q->download)->is_tallied) {
+        return true;
+    }
+    return may_be_hidden && !q->terms->takes_hidden &&
+           (row == NULL || row->pending != NULL);
+}
+
 /* Whether the reply still has to wait: for items to be examined, for manifests,
  * or for the first search for a moved copy. */
 static bool awaits_lists(const struct follow_rule *r)
 {
-    const bool needs_lists = !r->terms.takes_hidden || r->terms.words != NULL;
     const struct follow_item *i;
     size_t cursor = 0;
 
-    do {
-        i = map_next(r->terms.requests, &cursor, NULL, NULL);
-    } while (
-        i != NULL && !i->request.is_dirty &&
-        !(needs_lists && i->request.download != NULL &&
-          local_copies_demand(i->request.download)->tallies) &&
-        !(i->request.move.search_ms != 0 && i->request.move.searches == 0));
-    return i != NULL || !r->is_walked;
+    while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
+        const struct rule_request *q = &i->request;
+        const bool awaits_search =
+            q->move.search_ms != 0 && q->move.searches == 0;
+
+        if (q->is_dirty || awaits_manifest(q) || awaits_search) {
+            return true;
+        }
+    }
+    return !r->is_walked;
 }
 
 /* Add the items' current states to the reply, whose row was filled earlier. */
@@ -66,9 +88,12 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
         const bool is_coming = i->request.obstacle == OBSTACLE_IN_PROGRESS ||
                                (i->request.obstacle == OBSTACLE_DOWNLOAD &&
                                 d != NULL && !d->is_paused);
+        const bool has_arrived = i->request.obstacle == OBSTACLE_NONE ||
+                                 (i->request.obstacle == OBSTACLE_HIDDEN &&
+                                  !i->request.needs_consent);
 
         row->coming += is_coming;
-        row->untouched += !is_coming && i->request.obstacle != OBSTACLE_NONE;
+        row->untouched += !is_coming && !has_arrived;
     }
     if (row->reason == NULL) {
         row->reason = follow_listing_explain(r, true);
@@ -127,8 +152,7 @@ static void send_answer(struct follow_answer *a)
     struct event *e = event_new(EVENT_REPLY);
 
     if (hidden != NULL) {
-        e->warning = mem_strdup("no_consent");
-        core_warn(r->all->core, request, e->warning, r->terms.group, "%s",
+        core_warn(r->all->core, request, "no_consent", r->terms.group, "%s",
                   hidden);
     }
     follow_answer_warn_of_words(r, request);

@@ -89,7 +89,7 @@ static void check_copy(struct follow_rule *r, const struct command *command,
     /* A rule's selection replaces the copy's exclusions, and with --only also
      * its list of files. The row may lag behind a transfer that has just got
      * all files selected. */
-    if (t != NULL && transfer_is_partial(t) &&
+    if (t != NULL && transfer_choice_leaves_out(t) &&
         !selection_has(r->terms.words, SELECT_ONLY, NULL) &&
         (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
         !gets_all(r, command, f, row)) {

@@ -23,7 +23,7 @@ struct request_result {
     /* With P2P_ECANCELED. */
     bool is_superseded; /* another request for the copy has taken its place */
     bool is_skipped;    /* the rule selects none of its files */
-    bool needs_consent; /* it has hidden files, and the rule lacks --hidden */
+    bool needs_consent; /* it has only hidden files, and they need that */
 };
 
 /* It may only record the result. The request's handle is no longer valid. */
@@ -43,7 +43,7 @@ struct rule_demand {
     bool is_moved;       /* that copy takes over from one elsewhere */
     bool may_adopt;      /* --adopt applies to the item */
     bool makes_job_copy; /* a new copy gets a mark (job_mark.h) */
-    bool tallies;        /* its excluded files are yet to be added to `terms` */
+    bool is_tallied;     /* its excluded files have been added to `terms` */
 };
 
 /* All pointers are borrowed. */

@@ -221,6 +221,10 @@ bool local_copies_is_moving(const struct rule_request *q);
 /* Why the item is not up to date, or NULL if nothing holds it up; free(). */
 char *local_copies_explain(const struct rule_request *q);
 
+/* The item's name with the hidden files that the rule leaves out of it, or NULL
+ * if there are none; free(). */
+char *local_copies_list_hidden(const struct rule_request *q);
+
 /* The item's name as an operand for a suggested command line; free(). */
 char *local_copies_operand(const struct rule_request *q);
 

@@ -279,6 +279,28 @@ static enum obstacle judge_for_command(struct rule_planning *p,
                                           : verdict;
 }
 
+/* A copy stays behind while it lacks its hidden files. An edit in it does not
+ * keep them away. */
+static enum obstacle judge_consent(struct rule_planning *p,
+                                   enum obstacle verdict)
+{
+    const struct followed_copy *copy = p->copy;
+    const bool has_the_rest =
+        verdict == OBSTACLE_NONE || p->step.flaw == FLAW_FILES;
+
+    if (verdict == OBSTACLE_IN_PROGRESS && p->facts->needs_consent) {
+        return OBSTACLE_HIDDEN;
+    }
+    if (!copy->lacks_hidden || !has_the_rest) {
+        return verdict;
+    }
+    p->step.flaw = FLAW_NONE;
+    if (!p->facts->takes_hidden) {
+        return OBSTACLE_HIDDEN;
+    }
+    return copy->is_paused ? OBSTACLE_PAUSED : OBSTACLE_IN_PROGRESS;
+}
+
 /* ---- Acting on the verdict ---------------------------------------------- */
 
 /* A version that its author has not signed has no holder that counts. */
@@ -316,9 +338,8 @@ static void download_when_due(struct rule_planning *p)
 static bool keeps_waiting(struct rule_planning *p, enum obstacle verdict)
 {
     const struct rule_facts *f = p->facts;
-    const bool has_failed = f->obstacle == OBSTACLE_FAILED;
 
-    if (!has_failed && f->obstacle != OBSTACLE_HIDDEN) {
+    if (f->obstacle != OBSTACLE_FAILED) {
         return false;
     }
     if (f->is_pending && f->is_retry_due && !p->copy->makes_progress) {
@@ -386,7 +407,7 @@ static void judge(struct rule_planning *p)
         verdict = judge_for_command(p, verdict);
     }
     if (!reselects(p, verdict)) {
-        act(p, verdict);
+        act(p, judge_consent(p, verdict));
     }
 }
 

@@ -32,7 +32,7 @@ enum rule_flaw {
 /* The copy that the rule is concerned with. All false if there is none. */
 struct followed_copy {
     bool exists, is_newest;
-    bool is_main, is_original, is_folder, is_partial;
+    bool is_main, is_original, is_folder, is_partial, lacks_hidden;
     bool is_incomplete, is_paused, is_retired, is_withdrawn;
     bool is_replaced, is_unlisted; /* its version; its whole item */
     bool is_away, is_unmounted, is_forbidden;
@@ -76,13 +76,14 @@ struct rule_facts {
     bool is_declined;   /* the user has removed the item */
     bool is_canceled;   /* while the rule's command waited for it */
     bool has_successor; /* another member continues the item */
+    bool takes_hidden;  /* the rule has --hidden */
     uint64_t cost, room; /* bytes needed, and bytes left under --max */
 
     /* The request, and the results of its earlier steps. */
     enum obstacle obstacle;
     int64_t waited_ms; /* since its download became wanted */
     bool is_retry_due;
-    bool needs_look, needs_selection, was_behind;
+    bool needs_look, needs_selection, needs_consent, was_behind;
     bool has_forgotten; /* a lost copy */
     bool has_move;      /* another copy is taking over */
     bool has_searched, is_search_due;

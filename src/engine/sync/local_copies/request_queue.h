@@ -90,8 +90,6 @@ struct request_attempt {
     bool has_resumed;    /* the copy that it joined was paused or complete */
     bool is_interrupted; /* local_copies_interrupt() */
     bool is_update;      /* it updates an older version in place */
-    /* The copy that it updates has dotfiles to which the user consented. */
-    bool copy_has_consent;
     bool is_stalled;
     bool is_late;                /* itemwindow_is_late() */
     char *words;                 /* the item's name, as typed */

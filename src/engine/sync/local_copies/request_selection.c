@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
@@ -16,6 +17,8 @@
 #include "engine/local/update/reselect.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/rule_list.h"
+#include "engine/sync/local_copies/rule_terms.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -107,6 +110,50 @@ static bool meets_empty_copy(const struct open_request *o,
     return is_empty;
 }
 
+/* Dotfiles that need no consent are no consent to later ones. */
+static bool has_accepted_hidden(const struct index_row *row)
+{
+    struct file_selection *own;
+    bool has;
+
+    if (row == NULL || row->transfer == NULL || row->lacks_consent) {
+        return false;
+    }
+    own = transfer_choice_filter(row->transfer);
+    has = !selection_withholds(own) &&
+          selection_needs_consent(NULL, transfer_manifest(row->transfer));
+    selection_clear(&own);
+    return has;
+}
+
+bool request_selection_withholds(const struct open_request *o,
+                                 const struct index_row *row)
+{
+    struct core *c = o->all->core;
+    const struct rule_terms *terms = o->rule.terms;
+
+    if (!o->traits->needs_admission || (terms != NULL && terms->takes_hidden)) {
+        return false;
+    }
+    return !has_accepted_hidden(row) &&
+           !original_is_mine(
+               c, index_main(c->index, &o->attempt->listing, INDEX_ORIGINAL));
+}
+
+/* `get` delivers all that it selects, and so asks for consent instead. A link
+ * leaves the matter as it is. */
+static void settle_hidden(struct file_selection **changes,
+                          const struct open_request *o,
+                          const struct manifest *m, const struct index_row *row)
+{
+    if (o->traits->keeps_selection && m->is_directory &&
+        selection_needs_consent(NULL, m)) {
+        selection_add(changes, SELECT_NO_HIDDEN,
+                      request_selection_withholds(o, row) ? SELECT_EVERYTHING
+                                                          : "");
+    }
+}
+
 struct file_selection *request_selection_changes(const struct open_request *o,
                                                  const struct manifest *m,
                                                  const struct index_row *row)
@@ -124,6 +171,7 @@ struct file_selection *request_selection_changes(const struct open_request *o,
     if (meets_empty_copy(o, row)) {
         selection_add(&changes, SELECT_ONLY, "");
     }
+    settle_hidden(&changes, o, m, row);
     selection_drop(&changes, SELECT_MERGED, NULL);
     selection_respell(&changes, m);
     filter = merge_into(row, changes, m);

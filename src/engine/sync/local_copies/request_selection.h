@@ -21,6 +21,10 @@ int request_selection_choose(const struct open_request *o,
                              const struct index_row *row, struct bitfield **out,
                              struct err *e);
 
+/* Whether this is a rule's download that must leave out hidden files. */
+bool request_selection_withholds(const struct open_request *o,
+                                 const struct index_row *row);
+
 /* Returns the changes to the filter, including the exceptions that let files
  * named by --only pass an exclusion; or NULL. */
 struct file_selection *request_selection_changes(const struct open_request *o,

@@ -8,16 +8,20 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/units.h"
 
 /* A member announces itself as a seeder only after it has published an item, so
@@ -143,6 +147,38 @@ static char *why_not_arriving(const struct rule_request *q)
     return local_copies_is_moving(q) ? NULL : why_stalled(q, row);
 }
 
+char *local_copies_list_hidden(const struct rule_request *q)
+{
+    const struct index_row *row = local_copies_rule_row(q);
+    struct file_selection *own;
+    char *name, *names, *list;
+
+    if (q->terms->takes_hidden) {
+        return NULL;
+    }
+    if (row == NULL || row->transfer == NULL || !row->lacks_hidden) {
+        return q->obstacle == OBSTACLE_HIDDEN ? spelling_shown(q->name) : NULL;
+    }
+    own = transfer_choice_filter(row->transfer);
+    names = selection_list_withheld(own, transfer_manifest(row->transfer));
+    name = spelling_shown(q->name);
+    list = names != NULL ? mem_printf("%s (%s)", name, names) : NULL;
+    free(name);
+    free(names);
+    selection_clear(&own);
+    return list;
+}
+
+static char *why_hidden(const struct rule_request *q)
+{
+    char *names = local_copies_list_hidden(q);
+    char *why = mem_printf(_("hidden files need --hidden: %s"),
+                           names != NULL ? names : q->name);
+
+    free(names);
+    return why;
+}
+
 char *local_copies_explain(const struct rule_request *q)
 {
     switch (q->obstacle) {
@@ -152,6 +188,8 @@ char *local_copies_explain(const struct rule_request *q)
         return why_removed(q);
     case OBSTACLE_OVER_MAX:
         return why_no_room(q);
+    case OBSTACLE_HIDDEN:
+        return why_hidden(q);
     case OBSTACLE_DAMAGED:
     case OBSTACLE_NO_HOLDER:
     case OBSTACLE_FAILED:

@@ -344,6 +344,8 @@ static void describe_request(const struct rule_pass *pass, struct rule_facts *f)
         q->obstacle == OBSTACLE_IN_PROGRESS ? now_ms - q->since_ms : 0;
     f->is_retry_due = q->obstacle == OBSTACLE_FAILED && q->due_ms <= now_ms;
     f->needs_selection = q->needs_selection && !f->traits->widens_selection;
+    f->needs_consent = q->needs_consent;
+    f->takes_hidden = q->terms->takes_hidden;
     f->is_canceled = pass->inputs->is_removed;
     f->has_successor = pass->inputs->has_successor;
     f->was_behind = pass->inputs->was_behind;

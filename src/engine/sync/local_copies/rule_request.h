@@ -72,6 +72,7 @@ struct rule_request {
     bool lacks_match; /* it has a copy, but a command selects none of its files
                        */
     bool is_skipped;  /* the selection excludes this whole version */
+    bool needs_consent; /* all of this version is hidden */
 
     /* The rule sets these, and they are cleared once they have had effect. */
     bool needs_look;      /* the copy's path is to be checked first */

@@ -310,6 +310,7 @@ static uint32_t count_unselected(const struct rule_terms *terms,
     struct file_selection *own = transfer_choice_filter(t);
     uint32_t count;
 
+    selection_drop(&own, SELECT_NO_HIDDEN, NULL); /* it has its own obstacle */
     selection_add(&typed, SELECT_ONLY, only);
     count = request_goal_count_missing(t, terms->words, typed, own);
     selection_clear(&own);

@@ -255,6 +255,7 @@ void rule_target_describe(const struct index_row *row, const char *directory,
     copy->is_original = row->is_original;
     copy->is_folder = row->is_directory;
     copy->is_partial = row->is_partial;
+    copy->lacks_hidden = row->lacks_hidden;
     copy->is_incomplete = row->state == INDEX_INCOMPLETE;
     copy->is_paused = row->is_paused;
     copy->is_retired = row->is_retired;

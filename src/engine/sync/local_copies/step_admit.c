@@ -20,7 +20,6 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/diff.h"
-#include "engine/sync/local_copies/hidden_consent.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/plan_facts.h"
 #include "engine/sync/local_copies/request_attempt.h"
@@ -28,7 +27,6 @@
 #include "engine/sync/local_copies/request_selection.h"
 #include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/rule_terms.h"
-#include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/placement/job_mark.h"
 #include "engine/sync/placement/listed_files.h"
@@ -350,18 +348,18 @@ static bool is_skipped(const struct open_request *o,
     return !m->is_directory || (base == NULL && !may_have_strays(o));
 }
 
-static bool lacks_consent(const struct open_request *o,
+/* Whether nothing can arrive without consent. */
+static bool is_all_hidden(const struct open_request *o,
+                          const struct index_row *base,
                           const struct file_selection *filter)
 {
-    struct core *c = o->all->core;
-    const struct request_attempt *a = o->attempt;
+    const struct manifest *m = o->attempt->manifest;
 
-    if (o->rule.terms->takes_hidden || a->copy_has_consent ||
-        !hidden_consent_needs_consent(a->manifest, filter)) {
-        return false;
+    if (m->name[0] == '.') {
+        return request_selection_withholds(o, base);
     }
-    return !original_is_mine(c,
-                             index_main(c->index, &a->listing, INDEX_ORIGINAL));
+    return base == NULL && selection_lacks_hidden(filter, m) &&
+           selection_is_void(filter, m);
 }
 
 /* Whether `m` is not a version of the file `held`, but another served path that
@@ -396,13 +394,13 @@ void step_admit_tally(struct open_request *o,
     struct rule_terms *terms = o->rule.terms;
 
     word_check_add_item(terms->check, m);
-    if (o->rule.tallies) {
+    if (!o->rule.is_tallied && filter != NULL) {
         const struct choice_sum excluded = selection_sum_excluded(filter, m);
 
         terms->excluded_files += excluded.files;
         terms->excluded_size += excluded.bytes;
     }
-    o->rule.tallies = false;
+    o->rule.is_tallied = true;
 }
 
 void step_admit(struct open_request *o, struct index_row *base)
@@ -410,11 +408,12 @@ void step_admit(struct open_request *o, struct index_row *base)
     struct core *c = o->all->core;
     const struct manifest *m = o->attempt->manifest;
     struct file_selection *filter = request_selection_filter(o, m, base);
+    struct file_selection *wanted = selection_with_consent(filter);
 
-    step_admit_tally(o, filter, m);
-    if (is_skipped(o, base, filter)) {
+    step_admit_tally(o, wanted, m);
+    if (is_skipped(o, base, wanted)) {
         cancel(o, (struct request_result){.is_skipped = true});
-    } else if (lacks_consent(o, filter)) {
+    } else if (is_all_hidden(o, base, filter)) {
         cancel(o, (struct request_result){.needs_consent = true});
     } else if (base != NULL && is_other_path(o, base, m)) {
         /* The old file stays. The retry downloads `m` as a new item. */
@@ -423,5 +422,6 @@ void step_admit(struct open_request *o, struct index_row *base)
     } else {
         begin_job(o, base, filter);
     }
+    selection_clear(&wanted);
     selection_clear(&filter);
 }

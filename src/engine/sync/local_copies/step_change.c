@@ -161,7 +161,7 @@ static bool choose_at(const struct running_step *s, struct transfer_ask *ask)
     }
     filter = request_selection_filter(o, m, row);
     ask->filter_changes = request_selection_changes(o, m, row);
-    if (row->lacks_consent && hidden_consent_needs_consent(m, filter)) {
+    if (row->lacks_consent && selection_needs_consent(filter, m)) {
         transfer_choice_note_consent(t);
     }
     if (ask->files != NULL && o->only == NULL) {

@@ -166,8 +166,6 @@ static void inherit_consent(struct open_request *o,
             o->target = TARGET_NAMED;
         }
     }
-    o->attempt->copy_has_consent =
-        o->options.takes_hidden && hidden_consent_needs_consent(old, NULL);
 }
 
 static int check_group_and_capacity(const struct running_step *s)
@@ -195,7 +193,6 @@ bool step_refuse_check_manifest(const struct running_step *s)
     struct request_attempt *a = o->attempt;
     struct bitfield *files = NULL;
 
-    a->copy_has_consent = false;
     if (s->plan->checks_signer && check_signer(o, s->base) < 0) {
         request_attempt_refuse(o);
         return false;
@@ -203,7 +200,7 @@ bool step_refuse_check_manifest(const struct running_step *s)
     if (s->plan->checks_signer) {
         inherit_consent(o, s->base);
     }
-    if (s->plan->source == NULL && !o->traits->needs_admission &&
+    if (s->plan->source == NULL &&
         hidden_consent_refuse(o, a->manifest, s->base)) {
         return false;
     }

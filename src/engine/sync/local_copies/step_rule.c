@@ -283,7 +283,7 @@ static void begin_version(struct rule_request *q, const uint8_t *hash)
     q->obstacle = OBSTACLE_NONE;
     q->cost = q->retry.failures = 0;
     q->retry.resume_ms = 0;
-    q->is_skipped = false;
+    q->is_skipped = q->needs_consent = false;
 }
 
 bool local_copies_plan(struct rule_request *q, const struct rule_inputs *inputs)

@@ -27,7 +27,6 @@
 #include "msgq/rows.h"
 #include "util/err.h"
 #include "util/intl.h"
-#include "util/mem.h"
 
 enum {
     RESUME_MS = 8000, /* first delay for resuming a failed transfer; doubles */
@@ -65,16 +64,14 @@ static void on_result(void *request, struct request_result result)
     q->download = NULL;
     q->cost = result.cost;
     q->is_skipped = result.is_skipped;
+    q->needs_consent = result.needs_consent;
     local_copies_notify(q);
     if (result.is_superseded) {
         return;
     }
     q->retry.code = has_met_edit(q, result.code) ? 0 : result.code;
-    if (result.is_skipped) {
+    if (result.is_skipped || result.needs_consent) {
         q->obstacle = OBSTACLE_NONE;
-    } else if (result.needs_consent) {
-        q->obstacle = OBSTACLE_HIDDEN;
-        mem_set_string(&q->why, _(obstacle_type(OBSTACLE_HIDDEN)->sentence));
     } else if (q->retry.code != 0) {
         rule_state_fail(q, result.why != NULL ? result.why
                                               : _(err_text(result.code)));
@@ -97,9 +94,6 @@ static bool makes_job_copy(const struct rule_request *q)
 static struct rule_demand make_demand(const struct rule_pass *pass)
 {
     struct rule_request *q = pass->request;
-    const struct rule_terms *terms = q->terms;
-    const bool may_be_hidden =
-        pass->inputs->file->is_directory || q->name[0] == '.';
 
     return (struct rule_demand){
         .terms = q->terms,
@@ -110,9 +104,7 @@ static struct rule_demand make_demand(const struct rule_pass *pass)
         .has_place = pass->copy != NULL || q->move.directory != NULL,
         .is_moved = q->move.directory != NULL,
         .may_adopt = q->may_adopt,
-        .makes_job_copy = makes_job_copy(q),
-        .tallies =
-            terms->words != NULL || (may_be_hidden && !terms->takes_hidden)};
+        .makes_job_copy = makes_job_copy(q)};
 }
 
 /* A copy that replaces another one gets its --keep. */

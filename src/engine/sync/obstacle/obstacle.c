@@ -117,12 +117,9 @@ static const struct obstacle_type types[OBSTACLES] = {
                            .sentence = N_("the rule's --max leaves no room"),
                            .remedy = REMEDY_RAISE_MAX,
                            .entry = RULE_ENTRY_MAX},
-    [OBSTACLE_HIDDEN] =
-        {.word = "hidden",
-         .sentence =
-             N_("it has hidden names; allow them when you follow (--hidden)"),
-         .remedy = REMEDY_HIDDEN,
-         .entry = RULE_ENTRY_HIDDEN},
+    [OBSTACLE_HIDDEN] = {.word = "hidden",
+                         .remedy = REMEDY_HIDDEN,
+                         .entry = RULE_ENTRY_HIDDEN},
     [OBSTACLE_ORIGINAL] =
         {.word = "original",
          .sentence = N_("your copy is an original, and is never updated; "

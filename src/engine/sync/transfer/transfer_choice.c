@@ -76,6 +76,24 @@ bool transfer_choice_is_filter_only(const struct transfer *t)
            !selection_has(t->record->filter, SELECT_GET, NULL);
 }
 
+bool transfer_choice_leaves_out(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    struct file_selection *visible = NULL;
+    struct bitfield *files;
+    bool leaves_out;
+
+    if (!selection_withholds(r->filter) || r->chosen == NULL) {
+        return transfer_is_partial(t);
+    }
+    selection_add(&visible, SELECT_NO_HIDDEN, SELECT_EVERYTHING);
+    files = selection_files(visible, r->manifest);
+    leaves_out = bitfield_next_missing(r->chosen, files, 0) != BITFIELD_NONE;
+    bitfield_free(files);
+    selection_clear(&visible);
+    return leaves_out;
+}
+
 bool transfer_choice_is_awaited(const struct transfer *t)
 {
     return t != NULL && transfer_has_command(t);
@@ -85,7 +103,8 @@ bool transfer_choice_is_look(const struct transfer *t)
 {
     const struct item_record *r = t->record;
 
-    return !selection_is_filter(r->filter) &&
+    return !selection_has(r->filter, SELECT_EXCLUDE, NULL) &&
+           !selection_has(r->filter, SELECT_ONLY, NULL) &&
            selection_names_only_files(r->filter, r->manifest);
 }
 

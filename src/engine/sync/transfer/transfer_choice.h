@@ -32,6 +32,9 @@ bool transfer_choice_is_filter_only(const struct transfer *t);
 /* Whether its selection only names single files, as `get` of one photo does. */
 bool transfer_choice_is_look(const struct transfer *t);
 
+/* Whether it is partial for another reason than a lack of consent. */
+bool transfer_choice_leaves_out(const struct transfer *t);
+
 /* Whether a command waits for the selected files. `t` may be NULL. */
 bool transfer_choice_is_awaited(const struct transfer *t);
 

@@ -454,6 +454,16 @@ static bool has_whole_main(const struct transfer *t)
     return row != NULL && row->state != INDEX_INCOMPLETE && !row->is_partial;
 }
 
+/* Neither a repair nor a backup of the main copy brings anything new, and a
+ * copy without its hidden files has not arrived yet. */
+static bool runs_download_command(const struct transfer *t)
+{
+    const bool is_repair = !t->is_update && t->record->mode >= ITEM_REPAIR;
+    const bool is_backup = t->row->role != INDEX_MAIN && has_whole_main(t);
+
+    return !is_repair && !is_backup && !t->row->lacks_hidden;
+}
+
 static void on_stamped(void *arg, int code, const char *why,
                        struct storage_stamp *stamps)
 {
@@ -465,9 +475,7 @@ static void on_stamped(void *arg, int code, const char *why,
          storage_update_has_base(content_storage(t->content)))) {
         item_base_drop(profile_db(t->core->profile), t->record);
     }
-    /* Neither a repair nor a backup of the main copy brings anything new. */
-    if (t->is_finishing && (t->is_update || t->record->mode < ITEM_REPAIR) &&
-        (t->row->role == INDEX_MAIN || !has_whole_main(t))) {
+    if (t->is_finishing && runs_download_command(t)) {
         download_hook_add(t->core, t->record);
     }
     t->is_finishing = false;

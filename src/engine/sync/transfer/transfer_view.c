@@ -340,7 +340,8 @@ bool transfer_has_words(const struct transfer *t)
 
 bool transfer_is_partial(const struct transfer *t)
 {
-    return t->record->chosen != NULL && !bitfield_is_full(t->record->chosen);
+    return t->row->lacks_hidden ||
+           (t->record->chosen != NULL && !bitfield_is_full(t->record->chosen));
 }
 
 bool transfer_was_complete(const struct transfer *t)
