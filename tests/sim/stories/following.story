@@ -223,8 +223,8 @@ expect status entry "nobody online has"
 seeder on
 await get
 
-# The exclusion came first, so the job has lost nothing while it waited.
-story once-accepts-the-selection-of-an-earlier-get
+# The exclusion came first, so the error does not blame a change of the selection.
+story once-keeps-the-selection-of-an-earlier-get
 setup no-ending
 publish add a d/y
 $ get album home/
@@ -236,7 +236,7 @@ $ follow family album --into home --once &once
 rest
 release workers
 await get
-await once
+await once => io "leaves out 1 file"
 
 # The rule's pending download is stored with that of `get`, which asks for less.
 story get-keeps-its-own-goal

@@ -138,7 +138,8 @@ def foreign_selection(lab: Lab, anna: Client, bob: Client) -> None:
                                              'io'), 'a file that the copy does not select')
     publish(lab, anna, bob, {'d.json': 13, 'e.csv': 14})
     check(once(bob, whole, "--only '*.csv'") == tree(lab.path('source')), 'a whole copy stays so')
-    check(set(once(bob, part)) == {'set/a.csv', 'set/raw/c.csv', 'set/e.csv'}, 'so does a part')
+    bob.refused('follow club --once --into ' + part, 'io')
+    check(set(tree(part)) == {'set/a.csv', 'set/raw/c.csv', 'set/e.csv'}, 'so does a part')
     check(once(bob, look) == tree(lab.path('source')), 'one file was only a look')
 
 

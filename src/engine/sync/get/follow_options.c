@@ -86,6 +86,7 @@ static void choose_selection(struct follow_rule *r,
                              const struct follow_rule *model)
 {
     const struct command *command = p->task.command;
+    const bool inherits_selection = model != NULL && model->terms.words != NULL;
     struct file_selection *typed = NULL;
     char *exclude;
 
@@ -96,7 +97,8 @@ static void choose_selection(struct follow_rule *r,
     r->terms.typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
     r->terms.asks_for_files =
-        command->only != NULL || selection_has(typed, SELECT_EXCLUDE, "");
+        command->only != NULL || selection_has(typed, SELECT_EXCLUDE, "") ||
+        (r->terms.traits->stays_in_directory && !inherits_selection);
     /* A stored rule also gets warnings about the exclusions that it
      * inherits. */
     exclude = selection_words(r->terms.words, SELECT_EXCLUDE);

@@ -45,7 +45,8 @@ struct rule_terms {
 
     /* Of the command that made it. */
     char *typed_only, *typed_exclude; /* or NULL */
-    bool asks_for_files;        /* it has --only, or clears the exclusions */
+    /* It has --only, clears the exclusions, or has its own directory. */
+    bool asks_for_files;
     struct path_survey *survey; /* its directory before it began; or NULL */
 
     /* Its requests (rule_request.h), by their joined `by` and name. Those whose
