@@ -83,6 +83,9 @@ static char *former_place(const struct rule_request *q)
     }
     l = catalog_listing(f);
     row = local_copies_rule_copy(terms, &l);
+    if (row == NULL && f->is_directory) {
+        return NULL; /* `get` would put it inside what is left of it */
+    }
     if (row == NULL) {
         return removed_items_find_path(terms->core, &l, &(int64_t){0});
     }

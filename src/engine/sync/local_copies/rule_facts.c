@@ -258,20 +258,24 @@ static void describe_selection(struct rule_pass *pass, struct rule_facts *f)
 
 /* ---- The item ----------------------------------------------------------- */
 
-/* Whether the user has removed this single file from the rule's directory. One
- * that was forgotten, and still lies there, must be current like any other. */
-static bool is_removed_here(const struct rule_terms *terms,
-                            const struct listing *l)
+/* Whether the user has removed the item from the rule's directory, and that
+ * directory has stayed. A file that was forgotten, and still lies there, must
+ * be current like any other. A folder may outlast `remove`, with the user's own
+ * files in it. */
+static bool is_removed_here(const struct rule_pass *pass)
 {
+    const struct rule_terms *terms = pass->request->terms;
     int64_t ms = 0;
-    char *path = removed_items_find_path(terms->core, l, &ms);
+    char *path = removed_items_find_path(terms->core, &pass->listing, &ms);
     bool is = false;
 
     if (path != NULL && mounts_is_below(path, terms->directory)) {
         const enum path_verdict verdict =
             path_survey_judge_file(terms->survey, path, ms * 1000000);
 
-        is = path_verdict_is_missing(verdict) && !path_verdict_is_lost(verdict);
+        is = !path_verdict_is_lost(verdict) &&
+             (pass->inputs->file->is_directory ||
+              path_verdict_is_missing(verdict));
     }
     free(path);
     return is;
@@ -286,7 +290,7 @@ static bool is_declined(const struct rule_pass *pass)
         return pass->inputs->is_removed;
     }
     return terms->traits->stays_in_directory
-               ? is_removed_here(terms, l)
+               ? is_removed_here(pass)
                : removed_items_has(terms->core, l->group, l->by, l->name);
 }
 

@@ -3,7 +3,7 @@
  *
  *   "group GROUP_ID"             no value; the group was followed at some time
  *   "removed GROUP_ID BY NAME"   the user has removed the item; empty, or the
- *                                path of a single file, and the time
+ *                                path of its copy, and the time
  */
 #include "config.h"
 
@@ -61,7 +61,7 @@ void removed_items_add_copy(struct core *c, const struct index_row *row)
 {
     struct buf value;
 
-    if (row->is_directory || row->state == INDEX_INCOMPLETE) {
+    if (!row->is_directory && row->state == INDEX_INCOMPLETE) {
         removed_items_set(c, row->group_id, row->by, row->name, true);
     } else if (has(c, mem_printf("group %s", row->group_id))) {
         char *path = mem_join(row->directory, row->file_name);

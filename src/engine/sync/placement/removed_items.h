@@ -19,7 +19,7 @@ void removed_items_set(struct core *c, const char *group_id, const char *by,
                        const char *name, bool is_removed);
 bool removed_items_has(struct core *c, const char *group_id, const char *by,
                        const char *name);
-/* Add the item of `row`. For a finished single file, also record where it
+/* Add the item of `row`. For a folder or a finished file, also record where it
  * lay and when; removed_items_find_path() returns that path, for free(), or
  * NULL. */
 void removed_items_add_copy(struct core *c, const struct index_row *row);
