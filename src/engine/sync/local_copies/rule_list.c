@@ -3,6 +3,7 @@
 
 #include "engine/sync/local_copies/rule_list.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
@@ -10,9 +11,11 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/rule_request.h"
 #include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/placement/listed_files.h"
 #include "util/map.h"
+#include "util/mem.h"
 #include "util/text.h"
 
 void local_copies_add_rule(struct core *c, struct rule_terms *terms)
@@ -30,13 +33,35 @@ void local_copies_remove_rule(struct core *c, struct rule_terms *terms)
     map_free(terms->requests, NULL);
 }
 
+struct rule_request *local_copies_find_request(const struct rule_terms *terms,
+                                               const char *by, const char *name)
+{
+    char *key = mem_printf("%s%s", by, name);
+    struct rule_request *q = map_get_text(terms->requests, key);
+
+    free(key);
+    return q;
+}
+
+/* A rule leaves a file that it skips to other commands. A folder's next version
+ * may have a match, and the rule would then narrow a main copy elsewhere. */
+static bool wants(const struct rule_terms *rule, const struct index_row *row)
+{
+    const struct rule_request *q;
+
+    if (!rule_terms_cover(rule, row->group_id, row->by, row->name)) {
+        return false;
+    }
+    q = local_copies_find_request(rule, row->by, row->name);
+    return q == NULL || !q->is_skipped || q->is_folder;
+}
+
 bool rule_list_covers(const struct local_copies *all,
                       const struct index_row *row)
 {
     const struct rule_terms *rule = TAILQ_FIRST(&all->rules);
 
-    while (rule != NULL &&
-           !rule_terms_cover(rule, row->group_id, row->by, row->name)) {
+    while (rule != NULL && !wants(rule, row)) {
         rule = TAILQ_NEXT(rule, link);
     }
     return rule != NULL;
@@ -50,8 +75,7 @@ bool rule_list_is_outside(const struct local_copies *all,
 
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (!rule->traits->is_standing ||
-            !rule_terms_cover(rule, row->group_id, row->by, row->name)) {
+        if (!rule->traits->is_standing || !wants(rule, row)) {
             continue;
         }
         if (mounts_is_below(directory, rule->directory)) {

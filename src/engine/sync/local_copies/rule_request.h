@@ -60,6 +60,7 @@ struct rule_request {
     char by[CARD_ID_SIZE];
     const char *name;
     uint8_t hash[INDEX_HASH]; /* the version being followed */
+    bool is_folder;
 
     /* What it waits for. Only a new fact ends that, or else the time `due_ms`,
      * unless that is 0. */

@@ -27,16 +27,6 @@ int64_t rule_state_now_ms(const struct rule_request *q)
     return loop_now_ms(q->terms->core->loop);
 }
 
-struct rule_request *local_copies_find_request(const struct rule_terms *terms,
-                                               const char *by, const char *name)
-{
-    char *key = mem_printf("%s%s", by, name);
-    struct rule_request *q = map_get_text(terms->requests, key);
-
-    free(key);
-    return q;
-}
-
 struct rule_request *rule_state_next(const struct local_copies *all,
                                      const struct index_row *row,
                                      const struct rule_request *after)

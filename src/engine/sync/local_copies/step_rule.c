@@ -296,6 +296,7 @@ bool local_copies_plan(struct rule_request *q, const struct rule_inputs *inputs)
     (void)hex_decode(inputs->file->hash, hash, sizeof hash);
     if (memcmp(hash, q->hash, sizeof hash) != 0) {
         begin_version(q, hash);
+        q->is_folder = inputs->file->is_directory;
     }
     if (q->is_skipped || q->download != NULL) {
         return false;
