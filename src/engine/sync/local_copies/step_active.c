@@ -11,6 +11,7 @@
 #include "engine/sync/local_copies/item_queue.h"
 #include "engine/sync/local_copies/plan_active.h"
 #include "engine/sync/local_copies/request_queue.h"
+#include "engine/sync/local_copies/step_pause.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -57,8 +58,8 @@ static bool is_unlisted(struct core *c, const struct index_row *row)
     return k != NULL && catalog_is_gone(k, &l);
 }
 
-/* A secondary copy is seeded only if its version is still listed, and there is
- * a main copy that the user has not stopped. */
+/* A secondary copy is seeded only if its version is still listed, and the
+ * user has not stopped the main copy. */
 static bool may_seed_secondary(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_loaded(c->files, row->group);
@@ -70,8 +71,7 @@ static bool may_seed_secondary(struct core *c, const struct index_row *row)
         return false;
     }
     main_copy = index_main(c->index, &l, INDEX_ANY_KIND);
-    return main_copy != NULL && !transfer_is_going(main_copy->transfer) &&
-           (!indexrow_is_stopped(main_copy) || main_copy->is_retired);
+    return main_copy == NULL || !step_pause_is_stopped(main_copy);
 }
 
 static enum copy_activity find_seeding(const struct index_row *row)

@@ -14,6 +14,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "msgq/rows.h"
+#include "trust/listing.h"
 
 void local_copies_set_served(struct index_row *row, bool is_served)
 {
@@ -36,6 +37,43 @@ void local_copies_set_running(struct core *c, struct index_row *row,
     transfer_pool_set_running(c, row, is_running);
 }
 
+bool step_pause_is_stopped(const struct index_row *row)
+{
+    return indexrow_is_stopped(row) && !row->is_retired;
+}
+
+/* Without a main copy, the complete secondary ones hold the item's pause. */
+static void set_secondaries_running(struct core *c, const struct listing *item,
+                                    bool is_running)
+{
+    struct index_row *row = NULL;
+
+    if (index_main(c->index, item, INDEX_ANY_KIND) != NULL) {
+        return;
+    }
+    while ((row = index_named_copy(c->index, item->name, row)) != NULL) {
+        if (row->role == INDEX_FURTHER && row->state != INDEX_INCOMPLETE &&
+            index_is_of(row, item) && !transfer_is_going(row->transfer)) {
+            local_copies_set_running(c, row, is_running);
+        }
+    }
+}
+
+void step_pause_secondaries(struct core *c, const struct listing *item)
+{
+    set_secondaries_running(c, item, false);
+}
+
+static void apply_to_item(const struct transfer *t, bool is_running)
+{
+    const struct index_row *row = transfer_row(t);
+
+    if (row->role == INDEX_FURTHER && row->state != INDEX_INCOMPLETE) {
+        set_secondaries_running(transfer_core(t), transfer_listing(t),
+                                is_running);
+    }
+}
+
 /* The main copy holds the paused state of the whole item. So it can be paused
  * even while it is unavailable, if a secondary copy is being offered. */
 void local_copies_pause_copy(struct transfer *t, uint64_t request)
@@ -43,6 +81,7 @@ void local_copies_pause_copy(struct transfer *t, uint64_t request)
     struct core *c = transfer_core(t);
     struct index_row *row = index_find(c->index, &transfer_row(t)->key);
 
+    apply_to_item(t, false);
     if (!transfer_is_lost(t) || transfer_is_going(t) ||
         transfer_row_backup(c, row) == NULL) {
         transfer_pause(t, request);
@@ -57,6 +96,7 @@ void local_copies_pause_copy(struct transfer *t, uint64_t request)
 
 void local_copies_resume_copy(struct transfer *t, uint64_t request)
 {
+    apply_to_item(t, true);
     transfer_resume(t, request);
 }
 

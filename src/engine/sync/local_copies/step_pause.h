@@ -4,8 +4,17 @@
 #ifndef P2P_ENGINE_STEP_PAUSE_H
 #define P2P_ENGINE_STEP_PAUSE_H
 
+#include <stdbool.h>
+
 struct core;
 struct index_row;
+struct listing;
+
+/* Whether the user has stopped this complete copy. */
+bool step_pause_is_stopped(const struct index_row *row);
+
+/* Call when a stopped main copy has lost that role, so that `unshare` lasts. */
+void step_pause_secondaries(struct core *c, const struct listing *item);
 
 /* Pause the download of `row`, unless somebody still waits for it. */
 void step_pause_unawaited(struct core *c, const struct index_row *row);

@@ -16,6 +16,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/local_copies/step_pause.h"
 #include "engine/sync/local_copies/step_row.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -23,12 +24,15 @@
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/event.h"
+#include "trust/listing.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
 void local_copies_demote(struct core *c, struct index_row *row)
 {
     const bool is_paused = row->state == INDEX_INCOMPLETE;
+    const bool was_stopped = step_pause_is_stopped(row);
+    struct listing item;
 
     if (is_paused && row->transfer != NULL) {
         transfer_secondary_end_waits(row->transfer);
@@ -39,6 +43,10 @@ void local_copies_demote(struct core *c, struct index_row *row)
         transfer_set_running(row->transfer, !is_paused);
     } else {
         transfer_pool_set_running(c, row, !is_paused);
+    }
+    if (was_stopped) {
+        indexrow_listing(row, &item);
+        step_pause_secondaries(c, &item);
     }
     (void)item_save_wish(profile_db(c->profile), row);
 }

@@ -12,7 +12,9 @@
 #include "engine/sync/local_copies/lock_table.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/step_pause.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "trust/listing.h"
 #include "util/err.h"
 
 struct index_row *step_row_add(struct core *c, const struct index_row *row)
@@ -35,7 +37,15 @@ void step_row_set_key(struct core *c, struct index_row *row,
 
 void step_row_remove(struct core *c, struct index_row *row)
 {
+    const bool was_stopped =
+        row->role == INDEX_MAIN && step_pause_is_stopped(row);
+    struct listing item;
+
+    indexrow_listing(row, &item);
     index_remove(c->index, row);
+    if (was_stopped) {
+        step_pause_secondaries(c, &item);
+    }
     copylocks_wake(c->local_copies->locks);
 }
 

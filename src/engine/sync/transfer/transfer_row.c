@@ -232,6 +232,29 @@ static int refuse_place(const struct command *command,
     return P2P_ENOENT;
 }
 
+/* An item without a main copy is seeded from a secondary one, so the commands
+ * that stop and resume seeding mean that. Returns the newest, or NULL. */
+static struct index_row *find_seeded(struct core *c,
+                                     const struct command *command)
+{
+    const enum command_kind kind = command->kind;
+    struct index_row *row = NULL, *found = NULL;
+
+    if (kind != COMMAND_PAUSE && kind != COMMAND_RESUME &&
+        kind != COMMAND_STOP_SHARE) {
+        return NULL;
+    }
+    while ((row = index_named_copy(c->index, listing_name_in(command->name),
+                                   row)) != NULL) {
+        if (row->state != INDEX_INCOMPLETE &&
+            is_called(row, command->group, command->name) &&
+            (found == NULL || row->serial > found->serial)) {
+            found = row;
+        }
+    }
+    return found;
+}
+
 int transfer_row_of_command(struct core *c, const struct command *command,
                             struct index_row **out, struct err *e)
 {
@@ -239,9 +262,12 @@ int transfer_row_of_command(struct core *c, const struct command *command,
     const int rv = transfer_row_choose_copy(c, command->group, words, out, e);
     struct index_row *row = NULL, *other = NULL;
 
-    if (command->at == NULL &&
-        (rv != P2P_ENOENT || !command_takes_place(command->kind))) {
+    if (command->at == NULL && rv != P2P_ENOENT) {
         return rv;
+    }
+    if (command->at == NULL && !command_takes_place(command->kind)) {
+        *out = find_seeded(c, command);
+        return *out != NULL ? 0 : rv;
     }
     *out = NULL;
     while ((row = index_named_copy(c->index, listing_name_in(words), row)) !=
