@@ -186,7 +186,8 @@ struct row_transfer {
     char *renamed;       /* lines of true path, tab, local path */
     char *skipped_links; /* lines */
     uint32_t renamed_count, skipped_link_count;
-    uint32_t undated; /* files without their date */
+    uint32_t undated;      /* files without their date */
+    bool has_changed_disk; /* during the command */
 };
 
 /* One line of "info" and "whoami"-like answers. `key` is a stable word for

@@ -54,6 +54,7 @@ struct row_follow {
     /* Set only in the answer to `follow`: how many items the rule is about to
      * download, and how many it cannot download or update. */
     uint32_t coming, untouched;
+    bool has_changed_disk; /* only in the answer to --once */
     bool takes_hidden;
     bool keeps_deleted; /* --keep */
     bool is_adoptable;  /* an item's path is occupied; --adopt would allow it */

@@ -101,6 +101,8 @@ struct index_row {
     uint64_t given; /* bytes served by earlier transfers */
     uint64_t taken; /* bytes downloaded by earlier transfers */
     uint32_t bad_blocks;
+    /* transfer_pool_writes() after a download last changed its files; or 0. */
+    uint32_t last_write;
     /* How the files on disk differ from this version (changes.h). */
     uint32_t files_new, files_changed, files_removed;
     uint32_t files_own;    /* files that the user has added to a download */

@@ -83,9 +83,11 @@ static int copy_file(struct kept_backup *b, const struct kept_file *f)
     }
     path = mem_strdup(f->path);
     for (int i = 1; number == EEXIST && i <= NAME_TRIES; i++) {
-        if (is_backed_up(b, f, &source, path) ||
-            move_copy((struct move_path){b->from.fd, f->path},
-                      (struct move_path){b->to.fd, path}) == 0) {
+        if (is_backed_up(b, f, &source, path)) {
+            number = 0;
+        } else if (move_copy((struct move_path){b->from.fd, f->path},
+                             (struct move_path){b->to.fd, path}) == 0) {
+            b->has_copied = true;
             number = 0;
         } else if (errno == EEXIST || errno == ENOTDIR || errno == ELOOP) {
             is_blocked |= errno != EEXIST;

@@ -24,6 +24,7 @@ struct kept_backup {
     struct manifest *manifest;            /* the version that `to` has */
     struct file_selection *filter, *only; /* a file must pass both */
     const atomic_bool *is_stopped;
+    bool has_copied;
     struct err err; /* of the first file that could not be copied */
 };
 

@@ -28,6 +28,10 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
  * that more must be downloaded. Any thread. */
 bool storage_update_is_done(const struct storage *s);
 
+/* Whether the download has changed anything at its path. Any thread, after
+ * storage_finish(). */
+bool storage_update_has_written(const struct storage *s);
+
 /* Whether a base is stored for this download. Any thread, after
  * storage_finish(). */
 bool storage_update_has_base(const struct storage *s);

@@ -28,7 +28,7 @@ struct storage_update {
     const struct bitfield *omitted; /* as there; borrowed */
     const struct map *spared;       /* as there; borrowed */
     char **trashed_at;              /* as there; owned */
-    bool is_done;
+    bool is_done, has_written;
     struct diff_counts changed; /* the diff from the base, once `is_done` */
     unsigned removed;           /* as in struct apply_result */
 };

@@ -28,6 +28,7 @@
 #include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/masschange.h"
+#include "engine/local/update/plan.h"
 #include "engine/local/update/update_patterns.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "engine/local/update/versions.h"
@@ -122,6 +123,7 @@ static int apply_to_base(struct storage *s, struct err *e)
     rv = apply_update(&task, built, &result, e);
     if (rv == 0) {
         u->is_done = bitfield_count(result.missing) == 0;
+        u->has_written = plan_was_begun(u->db, u->base);
         u->removed = result.removed;
         storage_update_take(s, &result);
         /* Renew the age of the old version, so that it counts from the time at
@@ -166,6 +168,7 @@ static int apply(struct storage *s, struct err *e)
         if (profiledb_durable(u->db) < u->changes) {
             (void)profiledb_flush(u->db, NULL);
         }
+        u->has_written = true;
         return 1;
     }
     if (u->base == NULL && lstat(s->path, &status) == 0) {
@@ -317,6 +320,11 @@ bool storage_update_is_done(const struct storage *s)
 {
     return s->update == NULL || s->update->is_done ||
            (storage_is_complete(s) && s->update->base == NULL);
+}
+
+bool storage_update_has_written(const struct storage *s)
+{
+    return s->update != NULL && s->update->has_written;
 }
 
 bool storage_update_has_base(const struct storage *s)

@@ -203,6 +203,7 @@ static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
         .used = local_copies_count_used(r->all->core, &r->terms),
         .copies = r->terms.goal,
         .pending = follow_listing_count_behind(r),
+        .has_changed_disk = r->has_changed_disk,
         .takes_hidden = r->terms.takes_hidden,
         .keeps_deleted = r->terms.keeps_deleted,
         .is_adoptable = follow_listing_is_adoptable(r)};

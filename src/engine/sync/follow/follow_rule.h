@@ -73,6 +73,14 @@ struct follow_rule {
     bool has_lost_item; /* its one item was withdrawn before it arrived */
     /* An item with selected files has been dropped as up to date. */
     bool has_finished_match;
+    /* For a command: transfer_pool_writes() when it began, and whether a copy
+     * has changed since. */
+    uint32_t writes_before;
+    bool has_changed_disk;
+    /* Its list is not the tracker's, so members must confirm each version. The
+     * name of the first item that none has confirmed, or NULL. */
+    bool needs_members;
+    char *unconfirmed;
     bool is_listed; /* the tracker has sent the file list */
     /* Whether an item waits for its time, and whether the counts of copies have
      * just been refreshed. A volunteer downloads only on fresh counts. */

@@ -13,6 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_delay.h"
+#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -99,9 +100,30 @@ static void volunteer(struct follow_item *i, struct rule_inputs *inputs)
                  (uint64_t)inputs->delay_ms << 16 | own >> 48;
 }
 
-static void finish(struct follow_item *i)
+/* Nobody need confirm the user's own original to its computer. */
+static void note_result(const struct follow_item *i,
+                        const struct catalog_file *f)
 {
-    if (!follow_rule_is_once(i->rule)) {
+    struct follow_rule *r = i->rule;
+    struct core *c = r->all->core;
+    const struct index_row *row = local_copies_rule_row(&i->request);
+
+    if (row == NULL) {
+        return;
+    }
+    r->has_changed_disk |= row->last_write > r->writes_before;
+    if (r->needs_members && r->unconfirmed == NULL &&
+        !original_is_mine(c, row) &&
+        !newest_version_is_offered(c, r->terms.group, f->hash)) {
+        r->unconfirmed = mem_strdup(i->name);
+    }
+}
+
+static void finish(struct follow_item *i, const struct catalog_file *f)
+{
+    if (follow_rule_is_once(i->rule)) {
+        note_result(i, f);
+    } else {
         follow_waits_end(&i->rule->all->waits, i->wait);
     }
     i->rule->has_finished_match |= !i->request.lacks_match;
@@ -131,7 +153,7 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
         volunteer(i, &inputs);
     }
     if (local_copies_plan(&i->request, &inputs)) {
-        finish(i);
+        finish(i, f);
         return;
     }
     if (memcmp(before.hash, i->request.hash, INDEX_HASH) != 0) {

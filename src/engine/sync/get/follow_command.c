@@ -27,6 +27,7 @@
 #include "engine/sync/get/follow_task.h"
 #include "engine/sync/get/once_result.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/path_check/path_root.h"
@@ -70,6 +71,8 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
 
     if (follow_rule_is_once(r)) {
         once_result_expect(r, command->request);
+        r->needs_members =
+            !p->has_tracker_list && !core_is_of_screen(c, command->request);
     }
     if (must_last) {
         follow_accepted_store(r, filelist_catalog(c->files, r->terms.group),
@@ -423,6 +426,7 @@ static void on_first_list(void *arg, int code, const char *text,
         return;
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
+        p->has_tracker_list = newest_version_has_tracker(c, command->group);
         p->item = f != NULL ? catalog_listing(f) : (struct listing){0};
         choose_directory(p, g);
         return;

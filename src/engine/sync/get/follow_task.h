@@ -17,6 +17,7 @@ struct pending_follow {
     /* The exclusions of the orphan's rule; or NULL. They are not passed as
      * text, since those that release 0.9 stored must stay case-sensitive. */
     struct file_selection *exclusions;
+    bool has_tracker_list;
     bool has_into;       /* the user has named the directory */
     struct listing item; /* zeros for a whole group */
     char *directory;     /* the rule's, once the item is known */

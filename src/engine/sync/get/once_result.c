@@ -17,9 +17,11 @@
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/get/follow_copies.h"
 #include "engine/sync/local_copies/local_copies.h"
+#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
 #include "util/intl.h"
@@ -187,6 +189,34 @@ static char *describe_empty_selection(const struct follow_rule *r)
     return text;
 }
 
+static void end_with_all_files(struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+
+    if (r->was_canceled) {
+        follow_end_rule(r, P2P_ECANCELED, _("canceled"));
+        return;
+    }
+    if (r->unconfirmed != NULL) {
+        char *text =
+            newest_version_describe_doubt(c, r->terms.group, r->unconfirmed);
+
+        follow_end_rule(r, P2P_ENOTRACKER, text);
+        free(text);
+        return;
+    }
+    if (r->request == 0 && r->accepted != NULL) {
+        follow_accepted_tell(r, NULL);
+    }
+    task_disown(c, r->request, r);
+    follow_listing_check(
+        c, r,
+        (struct rule_look){.request = r->request,
+                           .needs_disk = map_count(r->terms.requests) > 0});
+    r->request = 0;
+    follow_end_rule(r, 0, NULL);
+}
+
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = follow_listing_count_behind(r);
@@ -213,27 +243,11 @@ static void end_once(struct follow_rule *r)
         free(reason);
         return;
     }
-    if (count == 0 && fails_as_displaced(r)) {
-        return;
+    if (count > 0) {
+        fail_as_behind(r, count);
+    } else if (!fails_as_displaced(r)) {
+        end_with_all_files(r);
     }
-    if (count == 0 && r->was_canceled) {
-        follow_end_rule(r, P2P_ECANCELED, _("canceled"));
-        return;
-    }
-    if (count == 0 && r->request == 0 && r->accepted != NULL) {
-        follow_accepted_tell(r, NULL);
-    }
-    if (count == 0) {
-        task_disown(r->all->core, r->request, r);
-        follow_listing_check(
-            r->all->core, r,
-            (struct rule_look){.request = r->request,
-                               .needs_disk = map_count(r->terms.requests) > 0});
-        r->request = 0;
-        follow_end_rule(r, 0, NULL);
-        return;
-    }
-    fail_as_behind(r, count);
 }
 
 /* An item that is still coming to a settled rule waits for something. Returns
@@ -299,6 +313,7 @@ void once_result_expect(struct follow_rule *r, uint64_t request)
 {
     r->events = &once_events;
     r->request = request;
+    r->writes_before = transfer_pool_writes(r->all->core);
     task_own(r->all->core, request, cancel, r);
 }
 

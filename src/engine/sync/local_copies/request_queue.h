@@ -84,7 +84,9 @@ struct request_attempt {
     bool is_busy;                /* a callback is outstanding */
     bool asks_tracker;           /* that callback may wait for the tracker */
     bool is_listed;              /* `listing` is set */
-    bool is_folder;              /* that is a folder's */
+    bool
+        is_confirmed; /* the tracker or a member has named the newest version */
+    bool is_folder;   /* that is a folder's */
     bool has_raw_target; /* request_path_fix_target() awaits `queries` */
     bool is_new;         /* the transfer was created for it */
     bool has_resumed;    /* the copy that it joined was paused or complete */
@@ -131,6 +133,7 @@ struct open_request {
      * directory that the item goes to, instead of updating an older copy, if
      * its manifest names no base version. */
     char *anew_directory;
+    uint32_t writes_before; /* transfer_pool_writes() at its submission */
     uint32_t rank;
     uint32_t turn; /* 1 + the queue position for its transfer, or 0 */
     struct request_options options;

@@ -19,6 +19,7 @@
 #include "engine/sync/local_copies/request_store.h"
 #include "engine/sync/local_copies/step_loop.h"
 #include "engine/sync/lookup/group_search.h"
+#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/command.h"
@@ -136,6 +137,8 @@ static void take_list(struct open_request *o, const struct catalog *k,
         o->is_pinned |= listing_name_in(o->name) != o->name &&
                         strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
         o->is_unlisted = f->is_nearby;
+        o->attempt->is_confirmed |=
+            newest_version_is_offered(o->all->core, o->group, f->hash);
         set_version(o, &l, f->publisher, f->is_directory);
     } else if (k != NULL && o->by != NULL && o->request == 0 &&
                (o->is_unlisted || !route_is_open(o->all->core, o->group))) {
@@ -168,6 +171,8 @@ static void on_list(void *arg, int code, const char *text,
     if (o == NULL) {
         return;
     }
+    o->attempt->is_confirmed =
+        code == 0 && newest_version_has_tracker(o->all->core, o->group);
     if (code != 0) {
         request_attempt_set_error(o, code, text);
     }

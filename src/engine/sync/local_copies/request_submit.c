@@ -13,6 +13,7 @@
 #include "engine/sync/local_copies/request_run.h"
 #include "engine/sync/local_copies/request_source.h"
 #include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "net/loop.h"
 #include "trust/listing.h"
@@ -55,6 +56,7 @@ static struct open_request *make_request(struct core *c,
     o->traits = w->rule.terms != NULL ? w->rule.terms->traits
                                       : request_source_traits(w->source);
     o->target = w->target;
+    o->writes_before = transfer_pool_writes(c);
     o->anew_directory = w->target == TARGET_ANYWHERE && w->is_of_script
                             ? mem_strdup(w->directory)
                             : NULL;

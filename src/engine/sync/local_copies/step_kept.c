@@ -17,6 +17,7 @@
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/event.h"
+#include "msgq/rows.h"
 #include "trust/listing.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -62,6 +63,7 @@ static void backup_done(void *backup)
     struct event *reply = b->reply;
 
     if (task_resume(&b->task, b->job.err.code, b->job.err.text)) {
+        reply->rows.transfers->has_changed_disk |= b->job.has_copied;
         b->reply = NULL;
         task_free(&b->task);
         core_post(c, reply);

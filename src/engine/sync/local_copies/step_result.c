@@ -23,10 +23,13 @@
 #include "engine/sync/local_copies/step_kept.h"
 #include "engine/sync/local_copies/step_pause.h"
 #include "engine/sync/local_copies/step_role.h"
+#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "msgq/event.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/err.h"
@@ -139,16 +142,42 @@ static void plan_again(struct open_request *o)
     take_back(o);
 }
 
-/* A secondary copy gets the main copy's kept files before the reply. */
-static void end_backup(struct open_request *o, const struct index_row *row)
+/* A member may have come online during the download. The TUI shows the state of
+ * the tracker anyway. */
+static bool lacks_confirmation(const struct open_request *o,
+                               const struct index_row *row)
 {
     struct core *c = o->all->core;
-    const uint64_t request = o->request;
+
+    if (o->is_pinned || o->attempt->is_confirmed ||
+        core_is_of_screen(c, o->request)) {
+        return false;
+    }
+    return !newest_version_is_offered(c, row->group,
+                                      transfer_listing(row->transfer)->hash);
+}
+
+/* A failure keeps the reply's row, since the local work is done. A secondary
+ * copy gets the main copy's kept files before the reply. */
+static void answer_command(struct open_request *o, const struct index_row *row)
+{
+    struct core *c = o->all->core;
+    struct event *reply = transfer_download_reply(row->transfer, o->request);
     char *only = mem_strdup(o->only);
 
+    if (reply->code == 0 && lacks_confirmation(o, row)) {
+        reply->code = P2P_ENOTRACKER;
+        free(reply->text);
+        reply->text = newest_version_describe_doubt(c, row->group, row->name);
+    }
+    reply->rows.transfers->has_changed_disk =
+        row->last_write > o->writes_before;
     request_store_drop(o);
-    step_kept_answer(c, row, only,
-                     transfer_download_reply(row->transfer, request));
+    if (row->role == INDEX_FURTHER) {
+        step_kept_answer(c, row, only, reply);
+    } else {
+        core_post(c, reply);
+    }
     free(only);
 }
 
@@ -159,8 +188,8 @@ static bool end(struct open_request *o, const struct index_row *row, int code)
     const struct request_attempt *a = o->attempt;
     const bool pauses = a->is_interrupted && (a->is_new || a->has_resumed);
 
-    if (o->request != 0 && code == 0 && row->role == INDEX_FURTHER) {
-        end_backup(o, row);
+    if (o->request != 0 && code == 0) {
+        answer_command(o, row);
         return true;
     }
     if (o->request == 0 && code == 0) {

@@ -74,6 +74,9 @@ static void complete(struct transfer *t)
         return;
     }
     t->record->complete = t->is_finishing = true;
+    if (storage_update_has_written(content_storage(t->content))) {
+        t->row->last_write = ++t->core->pool->writes;
+    }
     if (t->core->pool->observer != NULL) {
         t->core->pool->observer->on_complete(t->core->pool->observer_arg, t);
     }

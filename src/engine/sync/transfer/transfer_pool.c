@@ -493,6 +493,11 @@ static void on_sweep(void *arg)
     }
 }
 
+uint32_t transfer_pool_writes(const struct core *c)
+{
+    return c->pool->writes;
+}
+
 void transfer_pool_release(struct core *c, struct index_row *row)
 {
     stop_offering(c, row);

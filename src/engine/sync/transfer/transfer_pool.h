@@ -118,4 +118,7 @@ void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is);
  * system. */
 void transfer_pool_trim_soon(struct core *c);
 
+/* How many finished downloads have changed something on disk in this run. */
+uint32_t transfer_pool_writes(const struct core *c);
+
 #endif /* P2P_ENGINE_TRANSFER_POOL_H */

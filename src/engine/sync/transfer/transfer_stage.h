@@ -125,6 +125,7 @@ struct transfer_pool {
     uint64_t large_drops;
     const struct transfer_observer *observer; /* or NULL */
     void *observer_arg;
+    uint32_t writes;         /* see transfer_pool_writes() */
     uint64_t swarms;         /* begun so far */
     int64_t piece_ms;        /* when a peer last gave a verified piece, or 0 */
     struct map *reading;     /* key -> struct record_job */
