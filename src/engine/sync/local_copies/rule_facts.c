@@ -252,6 +252,7 @@ static void describe_selection(struct rule_pass *pass, struct rule_facts *f)
 
         word_check_add_item(q->terms->check, m);
         q->lacks_match = selection_is_void(q->terms->words, m);
+        f->copy.lacks_hidden &= selection_needs_consent(q->terms->words, m);
         f->selection = rule_selection_compare(q, pass->copy);
     }
 }
@@ -298,9 +299,9 @@ static void describe_listing(const struct rule_pass *pass, struct rule_facts *f)
 {
     const struct rule_terms *terms = pass->request->terms;
     const struct catalog_file *file = pass->inputs->file;
-    const bool is_current = f->copy.is_newest && !f->copy.is_incomplete &&
-                            !f->selection.lacks_files &&
-                            !pass->request->needs_selection;
+    const bool is_current =
+        f->copy.is_newest && !f->copy.is_incomplete && !f->copy.lacks_hidden &&
+        !f->selection.lacks_files && !pass->request->needs_selection;
     struct listed_facts *listed = &f->listed;
     const struct roster *roster;
 
