@@ -20,6 +20,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/trackerless_copy.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/copy_describe.h"
 #include "engine/sync/transfer/filelist.h"
@@ -211,6 +212,11 @@ static bool look(struct core *c, json_t *question)
         c->is_stopping ? NULL : copylist_own(c, lanmsg_text(question, "hash"));
     struct copy_look l = {.core = c, .question = question};
 
+    /* A job may delete its files at any time, so nobody must rely on them. */
+    if (row != NULL && remove_command_has_asked(question) &&
+        local_copies_is_temporary(c, row)) {
+        row = NULL;
+    }
     if (row != NULL) {
         path_look(c, row, on_look, mem_dup(&l, sizeof l));
     } else {

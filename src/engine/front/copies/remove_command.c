@@ -27,6 +27,9 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
+/* Trackers and hubs pass a ticket on as it is, so it can say why we ask. */
+#define TICKET_PREFIX "remove-"
+
 enum {
     TICKET_RANDOM = 12,
     FIRST_PAUSE_MS = 250, /* before the question is repeated; it doubles */
@@ -40,7 +43,7 @@ struct removal_question {
     struct profiledb *db;
     struct index_key key; /* of the removed copy */
     char hash[2 * INDEX_HASH + 1];
-    char ticket[2 * TICKET_RANDOM + 1];
+    char ticket[sizeof TICKET_PREFIX + 2 * TICKET_RANDOM];
     char *bin, *text_if_confirmed, *text_otherwise;
     int64_t start_ms, pause_ms;
     bool is_listing, has_seeder, is_confirmed;
@@ -145,6 +148,12 @@ void remove_command_confirmed(struct core *c, json_t *answer)
         stop_asking(q);
         task_write(&q->task, DISK_NORMAL, store_confirmation, on_stored);
     }
+}
+
+bool remove_command_has_asked(json_t *question)
+{
+    return strncmp(lanmsg_text(question, "ticket"), TICKET_PREFIX,
+                   strlen(TICKET_PREFIX)) == 0;
 }
 
 /* ---- Asking -------------------------------------------------------------- */
@@ -267,7 +276,8 @@ static void on_trashed(struct core *c, const struct trashed_copy *copy)
     q->start_ms = loop_now_ms(c->loop);
     q->pause_ms = FIRST_PAUSE_MS;
     hex_encode(copy->key.hash, INDEX_HASH, q->hash);
-    random_hex(TICKET_RANDOM, q->ticket);
+    memcpy(q->ticket, TICKET_PREFIX, sizeof TICKET_PREFIX);
+    random_hex(TICKET_RANDOM, q->ticket + strlen(TICKET_PREFIX));
     if (c->is_stopping || q->task.is_stopped) {
         answer(q);
     } else {

@@ -10,6 +10,7 @@
 #define P2P_ENGINE_REMOVE_COMMAND_H
 
 #include <jansson.h>
+#include <stdbool.h>
 
 struct command;
 struct core;
@@ -18,5 +19,9 @@ void remove_command_run(struct core *c, const struct command *command);
 
 /* Handle a copy.confirmed (borrowed), if it answers a removal's question. */
 void remove_command_confirmed(struct core *c, json_t *answer);
+
+/* Whether a member's copy.asked comes from this command, and not from `wait`.
+ */
+bool remove_command_has_asked(json_t *question);
 
 #endif /* P2P_ENGINE_REMOVE_COMMAND_H */

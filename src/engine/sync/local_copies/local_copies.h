@@ -130,6 +130,10 @@ struct index_row *local_copies_rule_copy(const struct rule_terms *terms,
 bool local_copies_is_job_copy(const struct rule_terms *terms,
                               const struct index_row *row);
 
+/* Whether `follow --once --into` has made `row`, and no stored rule has taken
+ * it over. Such files may be deleted once they are processed. */
+bool local_copies_is_temporary(struct core *c, const struct index_row *row);
+
 /* Whether `row` is a download that lies elsewhere than a rule with this
  * `directory` would put it. A single file may be in a subdirectory, as served
  * files are. */

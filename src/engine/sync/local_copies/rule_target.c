@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -235,6 +236,19 @@ bool local_copies_is_job_copy(const struct rule_terms *terms,
     }
     return job_mark_is_for_other(profile_db(terms->core->profile), copy,
                                  terms->directory);
+}
+
+bool local_copies_is_temporary(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+    const struct job_copy copy = {g != NULL ? group_key(g) : "", row->by,
+                                  row->directory, row->file_name};
+    const bool is_in_archive =
+        row->role == INDEX_MAIN && rule_list_covers(c->local_copies, row) &&
+        !rule_list_is_outside(c->local_copies, row, row->directory);
+
+    return !row->is_original && !is_in_archive &&
+           job_mark_is_of_once(profile_db(c->profile), copy);
 }
 
 bool local_copies_lies_elsewhere(const struct index_row *row,

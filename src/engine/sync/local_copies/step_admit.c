@@ -189,7 +189,7 @@ static void note_new_copy(const struct open_request *o,
         const struct job_copy copy = {terms->key, o->by, p->directory,
                                       p->file_name};
 
-        job_mark_store(a->db, copy, terms->directory);
+        job_mark_store(a->db, copy, terms->directory, terms->subtree != NULL);
     }
     free(name);
 }

@@ -2,7 +2,7 @@
 /* Key in the table "follows":
  *
  *   "job GROUP_KEY BY PATH"   the --into directory that the copy at PATH was
- *                             made for
+ *                             made for; if `get` has made it, a NUL and "get"
  */
 #include "config.h"
 
@@ -21,12 +21,28 @@ static char *make_key(struct job_copy copy)
 }
 
 void job_mark_store(struct profiledb *db, struct job_copy copy,
-                    const char *into)
+                    const char *into, bool is_of_get)
+{
+    char *key = make_key(copy), *value = mem_printf("%s%cget", into, '\0');
+
+    profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
+                  strlen(into) + (is_of_get ? sizeof "get" : 0));
+    free(value);
+    free(key);
+}
+
+bool job_mark_is_of_once(struct profiledb *db, struct job_copy copy)
 {
     char *key = make_key(copy);
+    uint8_t *stored = NULL;
+    size_t size = 0;
+    const bool is = profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key),
+                                  &stored, &size) == 0 &&
+                    strlen((char *)stored) == size;
 
-    profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), into, strlen(into));
+    free(stored);
     free(key);
+    return is;
 }
 
 bool job_mark_is_for_other(struct profiledb *db, struct job_copy copy,

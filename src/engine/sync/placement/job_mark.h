@@ -15,7 +15,10 @@ struct job_copy {
 };
 
 void job_mark_store(struct profiledb *db, struct job_copy copy,
-                    const char *into);
+                    const char *into, bool is_of_get);
+
+/* Whether the copy has a mark, and not from `get` of a served directory. */
+bool job_mark_is_of_once(struct profiledb *db, struct job_copy copy);
 
 /* Whether the copy was made for another --into than this. */
 bool job_mark_is_for_other(struct profiledb *db, struct job_copy copy,
