@@ -56,9 +56,11 @@ static void check_rule(void)
         while ((row = index_next(sim_core()->index, NULL, &cursor)) != NULL) {
             char *top = mem_join(row->directory, row->file_name);
 
-            has_newest |= row->serial == album_newest_serial() &&
-                          place_has(top, world->version_count - 1,
-                                    world->has_selected || world->has_edited);
+            has_newest |=
+                row->serial == album_newest_serial() &&
+                place_has_except(top, world->version_count - 1,
+                                 world->has_selected || world->has_edited,
+                                 delivery_hidden_paths());
             free(top);
         }
     }
@@ -207,6 +209,22 @@ void final_check_recovery(void)
     }
 }
 
+/* Every place has just been brought up to date. */
+static void check_offered(void)
+{
+    char *top = place_top(SIM_PLACES - 1);
+    const bool is_intact = !world->has_edited && !world->has_excluded &&
+                           !world->has_original && places_know_past();
+
+    if (is_intact && place_has(top, world->version_count - 1, false)) {
+        delivery_check_offered(top);
+        (void)sim_await(send_command((struct command){.kind = COMMAND_FORGET}));
+        sim_run_for(SIM_REST_MS);
+        delivery_check_offered(top);
+    }
+    free(top);
+}
+
 void final_check_copies(void)
 {
     for (unsigned place = 0; place < SIM_PLACES; place++) {
@@ -214,4 +232,5 @@ void final_check_copies(void)
         apart_hold_secondary_copies();
     }
     apart_check();
+    check_offered();
 }

@@ -49,7 +49,7 @@ static bool explains_lag(enum status_kind kind)
 /* A copy may lack files that the user has deleted or has not selected, and an
  * excluded file keeps its old content. So does an unselected file in a folder
  * that was an original. */
-static bool has_version(const char *top, unsigned version)
+static bool has_version(const char *top, unsigned version, unsigned skipped)
 {
     const bool may_lack = world->has_edited || world->has_selected ||
                           places_keep_deletions() || world->open_removals > 0 ||
@@ -57,12 +57,13 @@ static bool has_version(const char *top, unsigned version)
 
     return places_may_have_unknown_files() ||
            (world->has_selected && world->has_former_original) ||
-           place_has_except(top, version, may_lack, world->typed_exclusions);
+           place_has_except(top, version, may_lack,
+                            world->typed_exclusions | skipped);
 }
 
 /* The files do not show which copy is the main one, so any will do. It may have
  * its author in its name, or lie on the unplugged stick. */
-static bool is_at_newest(const struct follow_rule *rule)
+static bool is_at_newest(const struct follow_rule *rule, unsigned skipped)
 {
     char *plain = mem_printf("%s/*/" SIM_ITEM, world->root);
     char *beside = mem_printf("%s ([!+]*)", plain);
@@ -77,7 +78,7 @@ static bool is_at_newest(const struct follow_rule *rule)
     (void)glob(plain, 0, NULL, &tops);
     (void)glob(beside, GLOB_APPEND, NULL, &tops);
     for (size_t i = 0; i < tops.gl_pathc && !is; i++) {
-        is = has_version(tops.gl_pathv[i], version);
+        is = has_version(tops.gl_pathv[i], version, skipped);
     }
     globfree(&tops);
     free(beside);
@@ -115,6 +116,17 @@ static bool may_be_stopped(const struct row_status *entry)
            !text_equal(entry->cause, "hidden");
 }
 
+static bool is_any_visible(void)
+{
+    const struct sim_version *v = &world->versions[world->version_count - 1];
+    bool is = false;
+
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        is |= i != SIM_HIDDEN_PATH && v->contents[i] != CONTENT_NONE;
+    }
+    return is;
+}
+
 /* Returns whether its item is behind, so that its clock must run. */
 static bool check_rule(const struct follow_rule *rule)
 {
@@ -125,7 +137,11 @@ static bool check_rule(const struct follow_rule *rule)
             found = &last.status[i];
         }
     }
-    if (is_at_newest(rule)) {
+    if (found != NULL && text_equal(found->cause, "hidden") &&
+        is_any_visible() && !is_at_newest(rule, delivery_hidden_paths())) {
+        sim_fail("consent: a hidden file keeps other files from arriving");
+    }
+    if (is_at_newest(rule, 0)) {
         counters_add(COUNT_NEWEST, 1);
     } else if (found != NULL) {
         counters_add(COUNT_BEHIND, 1);
@@ -170,6 +186,7 @@ void following_check(const struct rows *list)
     last_disturbances = world->disturbances;
     last_ms = world->now_ms;
     counters_add(COUNT_RESTS, 1);
+    delivery_check_consent();
     TAILQ_FOREACH(rule, &all->rules, link)
     {
         if (!follow_rule_is_once(rule)) {

@@ -217,6 +217,7 @@ static void note_command(const struct command *c)
 {
     world->has_left_rule |= stops_rule(c);
     world->is_following |= c->kind == COMMAND_FOLLOW;
+    delivery_note_command(c);
     switch (c->kind) {
     case COMMAND_DOWNLOAD_FILE:
     case COMMAND_FOLLOW:

@@ -583,10 +583,6 @@ NOTHING(server_serve(struct server *s, struct content *c, struct membership *m))
 NOTHING(server_expect(struct server *s, const uint8_t hash[32],
                       struct membership *m))
 NOTHING(server_withdraw(struct server *s, const uint8_t hash[32]))
-NOTHING(announce_row(struct announce *a, struct index_row *row))
-NOTHING(announce_item(struct announce *a, const uint8_t hash[32],
-                      const char *event))
-NOTHING(announce_leave(struct announce *a, const uint8_t hash[32]))
 NOTHING(announce_hungry(struct announce *a, const uint8_t hash[32]))
 NOTHING(group_doubt(struct group *g))
 NOTHING(group_set_note(struct group *g, const char *subject, const char *key,

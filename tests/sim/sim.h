@@ -105,11 +105,13 @@ enum counter {
     COUNT_NEWEST,
     COUNT_BEHIND,
     COUNT_NO_CONSENT,
+    COUNT_WITHHELD,
     COUNT_OVERDUE,
     COUNT_EVENTS,
     COUNT_EVENT_ENTRIES,
     COUNT_APART, /* the first of --lab */
     COUNT_COMPLETE,
+    COUNT_OFFERED,
     COUNT_REFUSED,
     COUNT_CLEANED,
     COUNT_UNNAMED,
@@ -226,6 +228,8 @@ struct world {
     unsigned typed_exclusions; /* a bit for each path that was ever excluded */
     unsigned freed_path;       /* the author has just deleted a file there */
     bool has_freed_path;
+
+    unsigned consenting_places; /* of delivery.c: a bit for each */
 
     /* Of lab/, which has its own state too. */
     bool plays_lab;
@@ -580,6 +584,13 @@ void check_nothing_lost(void);
 void check_files_whole(void);
 void check_no_leftovers(unsigned place);
 void check_no_false_edits(const char *top);
+
+/* delivery.c. The paths are a bit for each that needs consent. The last
+ * function is for a `place` that has the whole newest version. */
+void delivery_note_command(const struct command *c);
+unsigned delivery_hidden_paths(void);
+void delivery_check_consent(void);
+void delivery_check_offered(const char *place);
 
 /* planned.c: fails if a request waits without an obstacle. */
 void planned_check_waits(void);

@@ -287,8 +287,17 @@ static bool is_vacant(unsigned destination)
            d->deleted == 0 && !d->has_copy;
 }
 
+static bool is_look(unsigned destination)
+{
+    const struct destination *d = &lab->destinations[destination];
+
+    return !d->is_whole && d->words.only != 0 && d->words.exclude == 0 &&
+           words_are_files(d->words.only);
+}
+
 /* Reduce the selection to what is certain even if the command is cut short.
- * --once may give new words only to a copy that --once has made. */
+ * --once may give new words only to a copy that --once has made, or that has
+ * only single files. */
 static void begin_fetch(unsigned destination, bool is_once,
                         struct typed_words typed)
 {
@@ -307,7 +316,7 @@ static void begin_fetch(unsigned destination, bool is_once,
         d->words.only &= typed.only;
         d->is_whole = false;
     }
-    if (!is_once || d->is_made_by_once) {
+    if (!is_once || d->is_made_by_once || is_look(destination)) {
         d->words.exclude |= typed.exclude;
     }
     /* New words, or a `get` of everything, end the wait for a lost word. */
@@ -370,6 +379,12 @@ static void check_answer(unsigned destination, int code, path_set expected)
     world->successes++;
 }
 
+static bool inherits_words(unsigned destination)
+{
+    return is_followed(destination) &&
+           (lab->rule_words.only != 0 || lab->rule_words.exclude != 0);
+}
+
 static unsigned fetch(unsigned destination, const struct command *c)
 {
     const struct typed_words typed = words_of(c);
@@ -389,6 +404,9 @@ static unsigned fetch(unsigned destination, const struct command *c)
         expected = LAB_ALL_PATHS;
     }
     expected &= ~words_match(d->words.exclude | typed.exclude);
+    if (is_once && !inherits_words(destination)) {
+        expected |= words_select(typed);
+    }
     /* An emptied archive is unavailable, so it may lack the rule's latest words
      * until this `get` has ended. follower_check() then expects their files. */
     if (is_followed(destination) && !is_once && d->files.count == 0 &&
@@ -416,6 +434,10 @@ static unsigned fetch(unsigned destination, const struct command *c)
     if (code == 0 && destinations_has_strays(destination)) {
         lab_fail("complete", "status 0, but a word of %s has lost its files",
                  files_name(destination));
+    }
+    if (code == 0 && expected == LAB_ALL_PATHS && d->deleted == 0) {
+        lab_settle();
+        delivery_check_offered(files_name(destination));
     }
     lab->is_filed_away &= destination != LAB_ARCHIVE || d->files.count == 0;
     d->is_open = code != 0;

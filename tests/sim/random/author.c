@@ -117,6 +117,16 @@ static void add_files(void)
     }
 }
 
+void author_publish_hidden(void)
+{
+    draft_begin();
+    add_hidden_name();
+    if (!draft_has_changes()) {
+        draft_add_any(1, true);
+    }
+    draft_publish();
+}
+
 void author_publish(void)
 {
     static void (*const changes[])(void) = {

@@ -55,6 +55,7 @@ void commands_send_one(void);
 void months_act(void);
 void months_finish(void);
 void author_publish(void);
+void author_publish_hidden(void);
 
 /* ---- lab_seed.c, and study.c: the lab's author ---- */
 

@@ -261,6 +261,10 @@ static void live(void)
     if (((world->seed & 4) != 0 || world->plays_months) && !world->has_rule) {
         story_do("$ follow family %s --into home => any", model_item_name());
     }
+    /* Later, some `get` has usually given its consent. */
+    if (world->plays_months && world->seed % 4 == 2 && !world->has_hidden) {
+        author_publish_hidden();
+    }
     while (world->acts_left > 0) {
         seed_begin_act();
         act();

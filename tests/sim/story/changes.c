@@ -85,7 +85,6 @@ void act_publish(const struct story_act *a)
     }
     if (world->plays_months && contents[SIM_HIDDEN_PATH] != CONTENT_NONE) {
         world->has_hidden = true;
-        world->has_left_rule = true; /* the rule may lack consent */
     }
     if (sim_is_running()) {
         following_begin_event();
