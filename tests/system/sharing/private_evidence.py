@@ -44,6 +44,20 @@ def cleaned_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a b c final/text final/notes', 'a later namesake beside the same files')
 
 
+def bare_copies(lab: Lab, anna: Client, bob: Client) -> None:
+    """No copy has a published file of its original."""
+    folder = Folder(anna, MODES[0], 'a b one/tax two/c two/bill three/d three/key',
+                    '/one/tax\n/two/bill\n/three/key\n*.raw')
+    folder.expect('a b two/c three/d', 'the first version')
+    (folder.top / 'one/tax').write_text('edited before the copy')
+    (folder.top / 'three/d').unlink()
+    for name in 'one', 'two', 'three':
+        shutil.copytree(folder.top / name, folder.top / (name + '-copy'))
+    (folder.top / 'two-copy/c').unlink()
+    folder.add('two-copy/new.raw three-copy/new')
+    folder.expect('a b two/c three-copy/new', 'their private files stay private')
+
+
 def sorted_out(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a b inbox/readme inbox/c.jpg inbox/d.jpg', '/inbox/*.jpg')
     folder.expect('a b inbox/readme', 'the first version')
@@ -483,7 +497,7 @@ PARTS = {**{part.__name__: [part]
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
-                         arrived_and_renamed, renamed_during_scan, sorted_out)},
+                         arrived_and_renamed, renamed_during_scan, sorted_out, bare_copies)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

@@ -13,6 +13,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/rules/directories.h"
+#include "engine/local/rules/patterns.h"
 #include "engine/local/rules/plain.h"
 #include "engine/local/rules/published_content.h"
 #include "engine/local/rules/state.h"
@@ -79,7 +80,7 @@ static bool leads_into_folder(const struct rules *r, const char *path)
 }
 
 static enum old_path read_old_path(const struct rules *r,
-                                   const struct private_entry *h)
+                                   struct private_entry *h)
 {
     const struct private_record *record = h->record;
     const int old =
@@ -90,6 +91,7 @@ static enum old_path read_old_path(const struct rules *r,
         state = OLD_IS_GONE;
     } else if (private_entry_exists(h, old)) {
         state = OLD_HAS_ENTRY;
+        h->is_edited = !sample_is_current(old, &h->sample.files);
     } else if (strcmp(record->path, r->top) == 0 ||
                private_record_is_in(record, old)) {
         state = OLD_LACKS_ENTRY;
@@ -153,6 +155,25 @@ static bool has_unpublished_file(const struct move_candidate *n,
     return has;
 }
 
+struct copy_test {
+    const struct move_candidate *n;
+    const struct private_record *record;
+};
+
+/* Private files say nothing about where their directory came from. */
+static bool is_private_file(const void *test, const char *inside,
+                            bool is_directory)
+{
+    const struct copy_test *t = test;
+    char *path =
+        mem_printf("%.*s%s", (int)t->n->parent->prefix, t->n->path, inside);
+    const bool is = map_get_text(t->record->entries, inside) != NULL ||
+                    patterns_exclude(t->n->r, path, is_directory);
+
+    free(path);
+    return is;
+}
+
 /* Whether a new directory can be a copy of the recorded one, whose files may
  * have been removed or edited. No directory is copied into itself. */
 static bool may_be_copy(const struct move_candidate *n,
@@ -160,6 +181,7 @@ static bool may_be_copy(const struct move_candidate *n,
 {
     struct sample_match files;
     struct buf sample;
+    bool has_others;
     int old;
 
     if (buf_length(&record->neighbours.files) == 0) {
@@ -169,12 +191,35 @@ static bool may_be_copy(const struct move_candidate *n,
         return false;
     }
     buf_init(&sample, PACK_MAX);
-    sample_take_others(n->dir, record->entries, &sample);
+    sample_take_others(n->dir, is_private_file, &(struct copy_test){n, record},
+                       &sample);
     old = directories_open_at(n->r, record->path);
     files = sample_compare_at(old, &sample);
+    has_others = sample_compare_at(old, &record->neighbours.files).present > 0;
     fd_close(old);
     buf_close(&sample);
-    return files.equal > 0 || 2 * files.present >= files.all;
+    return !has_others || files.equal > 0 || 2 * files.present >= files.all;
+}
+
+/* Whether the entry was edited after its last sample, and then copied. A build
+ * often copies new sources to a wildcard, so such entries do not count. */
+static bool has_edited_content(const struct move_candidate *n,
+                               struct private_entry *h)
+{
+    struct buf sample;
+    bool has;
+    int old;
+
+    if (h->is_wildcard || !h->is_edited) {
+        return false;
+    }
+    buf_init(&sample, PACK_MAX);
+    old = directories_open_at(n->r, h->record->path);
+    sample_take_entry(old, h->name, &sample);
+    has = sample_has_any(n->dir, &sample);
+    fd_close(old);
+    buf_close(&sample);
+    return has;
 }
 
 /* Files that are moved away from a wildcard one by one are published. */
@@ -225,6 +270,9 @@ static enum resemblance compare_private(const struct move_candidate *n,
     h->is_found |= own.same_inode > 0;
     if (s.has_content && !s.has_neighbours && has_left_wildcard(n, h, &own)) {
         return IS_PUBLIC;
+    }
+    if (s.is_new && own.equal == 0 && has_edited_content(n, h)) {
+        s.has_content = true;
     }
     if (s.has_vanished) {
         s.is_new |= n->is_new;

@@ -320,6 +320,18 @@ bool patterns_name(struct rules *r, const char *path, bool is_directory)
     return d != NULL;
 }
 
+bool patterns_exclude(struct rules *r, const char *path, bool is_directory)
+{
+    struct rules_directory *d = directories_parent(r, path);
+
+    while (d != NULL &&
+           ignore_match(patterns_load(r, d)->patterns, path + d->prefix,
+                        is_directory) != IGNORE_EXCLUDED) {
+        d = d->parent;
+    }
+    return d != NULL;
+}
+
 static bool is_inclusion(enum ignore_verdict verdict)
 {
     return verdict == IGNORE_INCLUDED || verdict == IGNORE_TRAVERSED;

@@ -16,7 +16,10 @@ struct rules_directory *patterns_load(struct rules *r,
  * above `path`, names the entry. */
 bool patterns_name(struct rules *r, const char *path, bool is_directory);
 
-/* Whether such a line matches `path`, while none of
+/* Whether a line in those directories excludes the entry. Records nothing. */
+bool patterns_exclude(struct rules *r, const char *path, bool is_directory);
+
+/* Whether a '!' line that was written here matches `path`, while none of
  * its file matches the path `other`. */
 bool patterns_include_only(struct rules *r, const char *path, const char *other,
                            bool is_directory);

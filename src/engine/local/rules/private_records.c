@@ -242,6 +242,12 @@ static struct map *list_private(struct private_record *record,
     return names;
 }
 
+static bool is_among(const void *names, const char *path, bool is_directory)
+{
+    (void)is_directory;
+    return map_get_text(names, path) != NULL;
+}
+
 /* A public namesake that the walk has not met may lie in a directory that is
  * private by now, so it keeps its old sample. */
 void private_record_sample(struct private_record *record, int dir, bool renews)
@@ -271,7 +277,7 @@ void private_record_sample(struct private_record *record, int dir, bool renews)
     }
     if (has_private && reset_sample(&record->neighbours, dir, ".", renews)) {
         names = list_private(record, false);
-        sample_take_others(dir, names, &record->neighbours.files);
+        sample_take_others(dir, is_among, names, &record->neighbours.files);
         map_free(names, NULL);
     }
 }

@@ -65,6 +65,7 @@ struct private_entry {
     struct private_record *record;
     struct private_entry *next_namesake, *next_public, *next_match;
     enum old_path old_path; /* set by moved_evidence.c */
+    bool is_edited;         /* with it: the entry there is not as sampled */
     bool is_met;            /* by this walk, at its path */
     bool is_found;          /* by this walk, at another path */
     bool is_dropped;        /* it will not be stored */

@@ -40,7 +40,8 @@ struct sampler {
     struct buf *packed;
     unsigned files, limit, directories;
     const struct map *entries; /* the only ones to sample; or NULL */
-    const struct map *skipped; /* or NULL */
+    sample_skip_cb skips;      /* or NULL */
+    const void *arg;
     bool needs_content;
 };
 
@@ -77,7 +78,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
     if (s->entries != NULL && map_get_text(s->entries, x->path) != NULL) {
         return LEFTOUT_NONE;
     }
-    if (s->skipped != NULL && map_get_text(s->skipped, x->path) != NULL) {
+    if (s->skips != NULL &&
+        s->skips(s->arg, x->path, S_ISDIR(x->status.st_mode))) {
         return LEFTOUT_IGNORED;
     }
     return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY
@@ -181,11 +183,13 @@ void sample_take_entry(int dir, const char *name, struct buf *out)
                dir, name);
 }
 
-void sample_take_others(int dir, const struct map *skipped, struct buf *out)
+void sample_take_others(int dir, sample_skip_cb skips, const void *arg,
+                        struct buf *out)
 {
     take(&(struct sampler){.packed = out,
                            .limit = PART_FILES,
-                           .skipped = skipped,
+                           .skips = skips,
+                           .arg = arg,
                            .needs_content = true},
          dir, ".");
 }

@@ -14,10 +14,14 @@ struct map;
 /* Append the path, inode, ctime and checksum of each sampled file. */
 void sample_take(const char *top, struct buf *out);
 /* The same for a few files of at least a few bytes, below the directory `dir`:
- * those of its entry `name`, of a set of entries, or of all the others. */
+ * those of its entry `name`, of a set of entries, or of all that are not
+ * skipped. */
 void sample_take_entry(int dir, const char *name, struct buf *out);
 void sample_take_entries(int dir, const struct map *names, struct buf *out);
-void sample_take_others(int dir, const struct map *skipped, struct buf *out);
+typedef bool (*sample_skip_cb)(const void *arg, const char *path,
+                               bool is_directory);
+void sample_take_others(int dir, sample_skip_cb skips, const void *arg,
+                        struct buf *out);
 /* Append a file that cannot be read any more. Its size and mtime identify it.
  */
 void sample_add_stamp(const char *name, uint64_t size, int64_t mtime_ns,
