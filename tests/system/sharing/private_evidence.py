@@ -68,6 +68,19 @@ def sorted_out(lab: Lab, anna: Client, bob: Client) -> None:
                   'a file leaves a wildcard for a new album, as in a move to another disk')
 
 
+def hidden_for_a_while(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[2], 'a b c draft/text draft/notes', '/draft/n*')
+    folder.expect('a b c draft/text', 'the first files')
+    with folder.unseen():
+        folder.move('draft', '.draft')
+        folder.ignore('# an edit causes a whole scan')
+    folder.expect('a b c', 'serve does not enter a hidden directory')
+    (folder.top / '.draft/saved').write_text('edited meanwhile')
+    folder.move('.draft/saved', '.draft/notes')
+    folder.move('.draft', 'final')
+    folder.expect('a b c final/text', 'its ignored file was not deleted')
+
+
 def take_lease(file: IO[str]) -> bool:
     try:
         return fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK) == 0
@@ -497,7 +510,8 @@ PARTS = {**{part.__name__: [part]
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
-                         arrived_and_renamed, renamed_during_scan, sorted_out, bare_copies)},
+                         arrived_and_renamed, renamed_during_scan, sorted_out, bare_copies,
+                         hidden_for_a_while)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

@@ -63,22 +63,40 @@ static void store_departed(const struct record_update *u,
     private_record_store(u->r->batch, u->all, record, record);
 }
 
-/* Whether the walk has met the very files that lay beside the entries. */
-static bool has_met_neighbours(const struct rules *r,
-                               const struct private_record *record)
+/* Whether `d` has the very files that lay beside the entries, and none of the
+ * entries. The walk may not have entered it. */
+static bool has_only_neighbours(const struct rules *r,
+                                const struct rules_directory *d,
+                                const struct private_record *record)
 {
-    const struct rules_directory *d;
-    struct sample_match n = {0};
+    const int dir = directories_open_at(r, d->absolute);
+    const struct sample_match n =
+        sample_compare_at(dir, &record->neighbours.files);
+    bool has = 2 * n.same_inode > n.all;
+    const struct private_entry *h;
     size_t cursor = 0;
 
-    while (2 * n.same_inode <= n.all &&
-           (d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
-        if (directories_is_new(r, d)) {
-            n = sample_compare(d->absolute,
-                               sample_unpack(&record->neighbours.files));
-        }
+    while (has &&
+           (h = map_next(record->entries, &cursor, NULL, NULL)) != NULL) {
+        has = !private_entry_exists(h, dir);
     }
-    return 2 * n.same_inode > n.all;
+    fd_close(dir);
+    return has;
+}
+
+/* Entries that are missing from their renamed directory were deleted. */
+static bool were_deleted(const struct rules *r,
+                         const struct private_record *departed)
+{
+    const struct rules_directory *d;
+    size_t cursor = 0;
+    bool were = false;
+
+    while (!were &&
+           (d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        were = directories_is_new(r, d) && has_only_neighbours(r, d, departed);
+    }
+    return were;
 }
 
 /* Keep the samples of what is gone from `dir`, since it or a copy may turn up.
@@ -111,9 +129,8 @@ static void note_departures(const struct record_update *u, int dir,
             (void)private_record_add(departed, h);
         }
     }
-    /* Entries that are missing from their renamed directory were deleted. */
     if (has_directory_left && map_count(departed->entries) > 0 &&
-        has_met_neighbours(u->r, old)) {
+        were_deleted(u->r, departed)) {
         buf_clear(&departed->neighbours.files);
     }
     if (has_sample || buf_length(&departed->neighbours.files) > 0) {
