@@ -54,6 +54,7 @@ def bare_copies(lab: Lab, anna: Client, bob: Client) -> None:
     for name in 'one', 'two', 'three':
         shutil.copytree(folder.top / name, folder.top / (name + '-copy'))
     (folder.top / 'two-copy/c').unlink()
+    shutil.copytree(folder.top / 'three', folder.top / 'two-copy/inner')
     folder.add('two-copy/new.raw three-copy/new')
     folder.expect('a b two/c three-copy/new', 'their private files stay private')
 

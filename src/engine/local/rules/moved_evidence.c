@@ -155,23 +155,19 @@ static bool has_unpublished_file(const struct move_candidate *n,
     return has;
 }
 
-struct copy_test {
-    const struct move_candidate *n;
-    const struct private_record *record;
-};
-
-/* Private files say nothing about where their directory came from. */
-static bool is_private_file(const void *test, const char *inside,
-                            bool is_directory)
+/* Files that may be private say nothing about where their directory came from.
+ */
+static bool may_be_private(const void *candidate, const char *inside,
+                           bool is_directory)
 {
-    const struct copy_test *t = test;
-    char *path =
-        mem_printf("%.*s%s", (int)t->n->parent->prefix, t->n->path, inside);
-    const bool is = map_get_text(t->record->entries, inside) != NULL ||
-                    patterns_exclude(t->n->r, path, is_directory);
+    const struct move_candidate *n = candidate;
+    char *path = mem_printf("%.*s%s", (int)n->parent->prefix, n->path, inside);
+    const bool may =
+        map_get_text(n->all->names, plain_last_name(path)) != NULL ||
+        patterns_exclude(n->r, path, is_directory);
 
     free(path);
-    return is;
+    return may;
 }
 
 /* Whether a new directory can be a copy of the recorded one, whose files may
@@ -191,8 +187,7 @@ static bool may_be_copy(const struct move_candidate *n,
         return false;
     }
     buf_init(&sample, PACK_MAX);
-    sample_take_others(n->dir, is_private_file, &(struct copy_test){n, record},
-                       &sample);
+    sample_take_others(n->dir, may_be_private, n, &sample);
     old = directories_open_at(n->r, record->path);
     files = sample_compare_at(old, &sample);
     has_others = sample_compare_at(old, &record->neighbours.files).present > 0;
