@@ -40,14 +40,14 @@ void set_aside_drop(struct profiledb *db, const char *path)
     free(key);
 }
 
-struct visitor {
+struct set_aside_walk {
     set_aside_visit_fn *visit;
     void *arg;
 };
 
 static void read_row(void *visitor, const struct profiledb_row *row)
 {
-    const struct visitor *v = visitor;
+    const struct set_aside_walk *v = visitor;
     struct unpack u = {.at = row->value, .left = row->size};
     struct set_aside_file f = {.path = (const char *)row->key + strlen(PREFIX)};
 
@@ -64,7 +64,7 @@ static void read_row(void *visitor, const struct profiledb_row *row)
 void set_aside_each(struct profiledb *db, set_aside_visit_fn *visit, void *arg)
 {
     (void)profiledb_each(db, PROFILEDB_META, PREFIX, strlen(PREFIX), read_row,
-                         &(struct visitor){visit, arg});
+                         &(struct set_aside_walk){visit, arg});
 }
 
 static void drop_if_missing(void *db, const struct set_aside_file *f)
