@@ -32,6 +32,8 @@ static bool is_left_out(const struct rule_request *q)
     case OBSTACLE_AWAY:
     case OBSTACLE_DAMAGED:
         return false;
+    case OBSTACLE_HIDDEN:
+        return q->needs_consent; /* otherwise the rest has arrived */
     default:
         return q->obstacle != OBSTACLE_FAILED || q->retry.failures > 1;
     }
