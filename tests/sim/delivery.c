@@ -19,11 +19,13 @@
 
 /* ---- Consent ------------------------------------------------------------ */
 
+/* `revert` puts back the files of the version that the user names, hidden ones
+ * included, and takes them only from her own disk. */
 void delivery_note_command(const struct command *c)
 {
     const unsigned place = place_of(c->path);
 
-    if (command_has(c, COMMAND_OPTION_HIDDEN)) {
+    if (command_has(c, COMMAND_OPTION_HIDDEN) || c->kind == COMMAND_REVERT) {
         world->consenting_places = ~0U;
     } else if (c->kind == COMMAND_DOWNLOAD_FILE && place < SIM_PLACES) {
         world->consenting_places |= 1U << place;

@@ -228,8 +228,9 @@ void following_begin_event(void)
 
 /* The user's edits and conflicts, an orphan's copy that was adopted for its
  * successor, the size of the trash, a missing seeder, a withdrawn namesake,
- * a selection that leaves files out, each word that no longer matches and the
- * number of copies on other computers have causes of their own. */
+ * a selection that leaves files out, hidden files, each word that no longer
+ * matches and the number of copies on other computers have causes of their own.
+ */
 static bool is_of_event(const struct row_status *entry)
 {
     return is_of_item(entry) && entry->kind != STATUS_LARGE_ARCHIVE &&
@@ -241,6 +242,7 @@ static bool is_of_event(const struct row_status *entry)
            !text_equal(entry->cause, "nothing_excluded") &&
            !text_equal(entry->cause, "no_match") &&
            !text_equal(entry->cause, "partial_copy") &&
+           !text_equal(entry->cause, "hidden") &&
            !text_equal(entry->cause, "conflict") &&
            !(entry->kind == STATUS_CHANGED &&
              (world->has_edited ||
