@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: MIT
 """Many items and large folders, beside release 0.10.
 
-    bench_index.py [served] [start] [all] [items] [folder] [follower]
+    bench_index.py [served] [start] [list] [all] [items] [folder] [follower]
 
   served   19,500 served files of 1 KB: profile, memory, start, one download
   start    the start with 200,000 served files
+  list     a member's first `ls` of 200,000 served files in directories
   all      marking all of 10,000, then of 100,000 files on the screen, and downloading them
   items    only the 10,000 of "all"
   folder   sharing and downloading a folder of 50,000, then of 500,000 files, beside rsync
@@ -146,6 +147,37 @@ def bench_start(old: dict[str, str]) -> None:
     if '0.10' in old:
         for what, value, theirs in zip(('CPU', 'memory'), ours, start('0.10', old['0.10'], count)):
             goals.at_most(what + ' of a start against 0.10', value / theirs, 1.05)
+
+
+def first_list(lab: Lab, anna: Client, name: str, build: Optional[str]) -> tuple[float, float]:
+    """A new member's CPU seconds and peak memory in MB, with a tracker of the same build."""
+    lab.tracker.stop()
+    lab.tracker.build = build or clientlib.BUILD
+    lab.tracker.start()
+    anna.do('tracker retry')
+    wait_for(lambda: anna.ask('sessions')['ok'], 'the tracker', PATIENCE)
+    settle(anna)
+    bob = lab.member(name, 'club', anna, build=build)
+    settle(bob)
+    reset_peak(bob.process)
+    figures = cost(bob, 'ls club'), memory(bob.process, 'VmHWM')
+    bob.stop()
+    print('%s: %.3f CPU s, %.1f MB' % (name, *figures), flush=True)
+    return figures
+
+
+def bench_list(old: dict[str, str]) -> None:
+    builds = {'new': None, **({'old': old['0.10']} if '0.10' in old else {})}
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        make_tree(lab.path('top', 'photos'), 200000 // SCALE, 100, 1000)
+        anna.do('serve %s club' % lab.path('top'), PATIENCE)
+        rounds = [{name: first_list(lab, anna, name + str(n), build)
+                   for name, build in builds.items()} for n in range(3)]
+    for at, what, most in (0, 'CPU', 1.05), (1, 'memory', 1.2):
+        least = {name: min(one[name][at] for one in rounds) for name in builds}
+        if 'old' in least:
+            goals.at_most(what + ' of the first ls against 0.10', least['new'] / least['old'], most)
 
 
 def count_calls(client: Client) -> int:
@@ -335,8 +367,8 @@ def bench_folder(old: dict[str, str]) -> None:
 
 
 def main() -> None:
-    parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder,
-             'follower': bench_follower}
+    parts = {'served': bench_served, 'start': bench_start, 'list': bench_list, 'all': bench_all,
+             'folder': bench_folder, 'follower': bench_follower}
     old = build_releases(os.environ.get('BENCH_RIVALS', '0.10').split())
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
