@@ -25,7 +25,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 struct operands {
@@ -264,7 +264,7 @@ static void on_last_word(void *task, bool is_item)
 static bool is_own_name(const char *item, const char *word)
 {
     char *whole = spelling_name_key(item), *key = spelling_name_key(word);
-    char *flat = name_fold_flat(key);
+    char *flat = name_escape_flat(key);
     const size_t length = strlen(key);
     const bool is_own =
         text_equal(whole, key) || text_equal(listing_name_in(whole), flat) ||
