@@ -101,6 +101,8 @@ def check_screen(lab: Lab, bob: Client, files: dict[str, str]) -> None:
         screen.keys('Left')
         screen.type('/договор')
         screen.wait(row('Очень', r'\.pdf'))
+        screen.keys('Enter', 'Right')
+        screen.wait('club › Очень .* Д/ ', row('договор.pdf', ''))
 
 
 def everywhere(lab: Lab, anna: Client, bob: Client) -> None:

@@ -171,7 +171,9 @@ char *directory_describe(const struct main_item *row)
     char files[UNITS_TEXT], size[UNITS_TEXT], here[UNITS_TEXT],
         have[UNITS_TEXT];
 
-    return mem_printf(_("On this computer: %s of %s files\n%s of %s"),
+    return mem_printf(ngettext("On this computer: %s of %s file\n%s of %s",
+                               "On this computer: %s of %s files\n%s of %s",
+                               row->file->files),
                       units_count(row->file->files_here, here),
                       units_count(row->file->files, files),
                       units_size(row->file->have, have),

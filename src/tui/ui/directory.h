@@ -20,7 +20,7 @@ struct main_item;
 struct selection;
 struct ui;
 
-enum { DIRECTORY_LABEL = 512 /* bytes of a name with its author and path */ };
+enum { DIRECTORY_LABEL = 4000 /* bytes of a path with its author */ };
 
 /* The `source` and `sift` of the pane Files (tables.h). A filter searches
  * below the open directory, and lists the topmost rows that match. */

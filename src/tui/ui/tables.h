@@ -23,8 +23,9 @@ struct ui;
 struct view_ops;
 
 enum {
-    TABLES_MAX = 12,     /* panes of a view */
-    PANE_TEXT_MAX = 320, /* bytes of a title */
+    TABLES_MAX = 12,      /* panes of a view */
+    PANE_TEXT_MAX = 320,  /* bytes of a title */
+    PANE_PATH_MAX = 4400, /* of one with a group's name and a whole path */
 };
 
 /* The name of a row that leads out of a list; it is never marked. */
@@ -32,8 +33,8 @@ enum {
 
 /* What stands in the line above a pane, from left to right. */
 struct pane_title {
-    char title[PANE_TEXT_MAX];
-    char more[PANE_TEXT_MAX];
+    char title[PANE_PATH_MAX];
+    char more[PANE_PATH_MAX];
     struct phrase after;
     bool has_cursor;       /* the terminal's, behind `after` */
     struct phrase figures; /* at the right end, as the next */
