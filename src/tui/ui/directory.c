@@ -242,7 +242,8 @@ static void keep_cursor(const struct ui *ui)
         reveal(v, parent);
         return;
     }
-    if (v->t.filter != NULL || parent == d->node || !is_below(d, parent)) {
+    if (v->t.filter != NULL || parent == NULL || parent == d->node ||
+        !is_below(d, parent)) {
         return;
     }
     while (parent->parent != d->node) {
