@@ -234,6 +234,8 @@ static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, held_back, "held_back", .lines = true),
     FIELD(TEXT, file, cause, "cause"),
     FIELD(TEXT, file, reason, "reason"),
+    FIELD(TEXT, file, rule_cause, NULL),
+    FIELD(TEXT, file, rule_reason, NULL),
     END,
 };
 

@@ -114,6 +114,8 @@ struct row_file {
     char *held_back;    /* files that are open or keep changing, one a line */
     char *cause;  /* why its watch or served directory has stopped; or NULL */
     char *reason; /* a sentence on either of these; or NULL */
+    /* Why its follow rule skips or delays it, as in struct row_transfer. */
+    char *rule_cause, *rule_reason;
 };
 
 enum {

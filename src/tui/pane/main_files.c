@@ -410,6 +410,15 @@ static enum status_length longest_status(const struct ui *ui, int look)
     return look > 0 ? LENGTH_FULL : LENGTH_SHORT;
 }
 
+/* "nobody online" has the room of the status. */
+static bool is_skipped(const struct ui *ui, const struct main_item *item)
+{
+    const bool is_idle =
+        main_item_state(item) == TRANSFER_NONE || version_has_update(item);
+
+    return is_idle && version_skipped(item) != NULL && !is_nobodys(ui, item);
+}
+
 /* Words are for what is not as it should be, and for who hears the screen. */
 static void say_now(const struct ui *ui, const struct main_item *item,
                     enum status_length length, struct phrase *p)
@@ -422,6 +431,8 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     version_summary(item, length == LENGTH_SIGNS, text, sizeof(text));
     if (is_away(item)) {
         phrase_add(p, ROLE_WARNING, "%s", _("missing"));
+    } else if (is_skipped(ui, item)) {
+        phrase_add(p, ROLE_WARNING, "%s", version_skipped(item));
     } else if (text[0] != '\0') {
         phrase_add(p, ROLE_WARNING, "%s", text);
     } else if (is_heard(ui)) {

@@ -163,7 +163,36 @@ const char *version_reason(const struct main_item *item)
     if (item->file != NULL && item->file->reason != NULL) {
         return item->file->reason;
     }
-    return item->transfer != NULL ? item->transfer->reason : NULL;
+    if (item->transfer != NULL && item->transfer->reason != NULL) {
+        return item->transfer->reason;
+    }
+    return item->file != NULL ? item->file->rule_reason : NULL;
+}
+
+const char *version_skipped(const struct main_item *item)
+{
+    static const struct {
+        const char *cause, *text;
+    } words[] = {
+        /* TRANSLATORS: why a file is not auto-downloaded; 10 columns. */
+        {"max", N_("too large")},
+        /* TRANSLATORS: it has hidden files; 10 columns. */
+        {"hidden", N_("dotfiles")},
+        {"removed", N_("removed")},
+        {"failed", N_("failed")},
+        {"damaged", N_("damaged")},
+        {"away", N_("missing")},
+        {"queue", N_("queued")},
+        {"no_holder", N_("waiting")},
+    };
+    const char *cause = item->file != NULL ? item->file->rule_cause : NULL;
+
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        if (text_equal(cause, words[i].cause)) {
+            return _(words[i].text);
+        }
+    }
+    return cause != NULL ? _("skipped") : NULL;
 }
 
 bool version_advice(const struct main_item *item, bool is_brief, char *out,

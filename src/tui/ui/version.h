@@ -58,6 +58,9 @@ const char *version_summary(const struct main_item *item, bool is_brief,
  * `reason`, or NULL. The result is borrowed. */
 const char *version_reason(const struct main_item *item);
 
+/* Returns a few words on why a follow rule leaves the item, or NULL. */
+const char *version_skipped(const struct main_item *item);
+
 /* Write to `out` what needs the user's attention, with the key that deals with
  * it; with `is_brief`, often just the counts. Returns false if nothing does. */
 bool version_advice(const struct main_item *item, bool is_brief, char *out,

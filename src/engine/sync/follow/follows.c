@@ -21,6 +21,7 @@
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/path_check/path_monitor.h"
 #include "engine/sync/transfer/filelist.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/intl.h"
@@ -54,9 +55,29 @@ static struct follow_rule *rule_for(struct follows *all,
     return r;
 }
 
-static bool is_followed(void *follows, const struct listing *l)
+/* A download has its own row, and a short wait needs no explanation. */
+static enum obstacle shown_obstacle(const struct rule_request *q)
 {
-    return rule_for(follows, l) != NULL;
+    if (q->obstacle == OBSTACLE_IN_PROGRESS) {
+        return q->awaits_turn ? OBSTACLE_TURN : OBSTACLE_NONE;
+    }
+    return q->obstacle == OBSTACLE_DOWNLOAD ? OBSTACLE_NONE : q->obstacle;
+}
+
+static void fill_followed(void *follows, const struct listing *l,
+                          struct row_file *row)
+{
+    struct follow_rule *r = rule_for(follows, l);
+    const struct follow_item *i =
+        r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
+    const enum obstacle kind =
+        i != NULL ? shown_obstacle(&i->request) : OBSTACLE_NONE;
+
+    row->is_followed = r != NULL;
+    if (kind != OBSTACLE_NONE) {
+        row->rule_cause = mem_strdup(obstacle_type(kind)->word);
+        row->rule_reason = local_copies_explain(&i->request);
+    }
 }
 
 bool follows_has_item(const struct core *c, const struct listing *l)
@@ -274,7 +295,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
     c->follows = all;
     index_observe(c->index, follow_run_on_row, all);
     index_observe_copies(c->index, follow_run_on_copy, all);
-    filelist_set_followed(c->files, is_followed, all);
+    filelist_set_followed(c->files, fill_followed, all);
     follow_timing_open(all);
     follow_rule_load_all(all);
     path_monitor_when_seen(c, on_places_seen, c);

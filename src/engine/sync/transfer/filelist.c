@@ -53,7 +53,7 @@ struct filelist {
     struct core *core;
     struct map *groups; /* name -> struct group_list */
     struct groupfiles_lan lan;
-    filelist_followed_cb is_followed; /* or NULL */
+    filelist_followed_cb fill_followed; /* or NULL */
     void *followed_arg;
 };
 
@@ -771,9 +771,9 @@ static void fill_row(const struct group_list *list,
     row->piece_length = f->piece_length;
     row->is_directory = f->is_directory;
     row->files = f->files;
-    row->is_followed =
-        s->core->files->is_followed != NULL &&
-        s->core->files->is_followed(s->core->files->followed_arg, &l);
+    if (s->core->files->fill_followed != NULL) {
+        s->core->files->fill_followed(s->core->files->followed_arg, &l, row);
+    }
     if (here != NULL) {
         transfer_row_fill_file(s->core, here, row);
     }
@@ -790,7 +790,7 @@ static void fill_row(const struct group_list *list,
 void filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
                            void *arg)
 {
-    f->is_followed = cb;
+    f->fill_followed = cb;
     f->followed_arg = arg;
 }
 

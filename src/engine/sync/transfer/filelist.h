@@ -107,8 +107,9 @@ struct filelist_count {
 };
 struct filelist_count filelist_count(struct filelist *f, const char *group);
 
-/* Who knows row_file.is_followed. */
-typedef bool (*filelist_followed_cb)(void *arg, const struct listing *l);
+/* Fills in `is_followed`, `rule_cause` and `rule_reason`. */
+typedef void (*filelist_followed_cb)(void *arg, const struct listing *l,
+                                     struct row_file *row);
 void filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
                            void *arg);
 
