@@ -121,6 +121,18 @@ static void put_character(struct jsonout *j, uint32_t character,
     }
 }
 
+/* The number of bytes at the start of `text` that need no decoding or escape.
+ */
+static size_t count_plain(const char *text)
+{
+    const char *at = text;
+
+    while (*at >= ' ' && *at <= '~' && *at != '"' && *at != '\\') {
+        at++;
+    }
+    return (size_t)(at - text);
+}
+
 static void put_string(struct jsonout *j, const char *text)
 {
     size_t length = strlen(text);
@@ -129,9 +141,13 @@ static void put_string(struct jsonout *j, const char *text)
     put_text(j, "\"");
     while (at < length) {
         uint32_t character = 0;
-        size_t size = text_decode(text + at, length - at, &character);
+        const size_t plain = count_plain(text + at);
+        size_t size =
+            plain > 0 ? plain : text_decode(text + at, length - at, &character);
 
-        if (size == 0) {
+        if (plain > 0) {
+            put(j, text + at, plain);
+        } else if (size == 0) {
             put_text(j, "\xef\xbf\xbd"); /* U+FFFD */
             size = 1;
         } else {
