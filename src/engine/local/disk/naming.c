@@ -330,6 +330,16 @@ static void visit_paths(struct naming *all, const struct manifest *m,
     }
 }
 
+bool naming_is_escaped(const char *local, const char *name)
+{
+    char *standin = name_escape_name(name), *escaped = escape(standin);
+    const bool is = strcmp(local, escaped) == 0;
+
+    free(escaped);
+    free(standin);
+    return is;
+}
+
 const char *naming_usual(const struct manifest *m)
 {
     return name_escape_is_harmless(m->true_name) ? m->true_name : m->name;
@@ -343,6 +353,22 @@ static void add_own_name(struct naming *all, const struct manifest *m)
                  (struct naming_node){.path = "",
                                       .standin = mem_strdup(m->name),
                                       .name = mem_strdup(m->true_name)},
+                 false);
+    }
+}
+
+/* A served file's own name is the last one of its path. */
+static void add_served_name(struct naming *all, const char *path,
+                            const char *name)
+{
+    const char *slash = strrchr(path, '/');
+
+    if (strcmp(name, slash != NULL ? slash + 1 : path) == 0 &&
+        is_doubtful(name, strlen(name))) {
+        add_node(all,
+                 (struct naming_node){.path = "",
+                                      .standin = name_escape_name(name),
+                                      .name = mem_strdup(name)},
                  false);
     }
 }
@@ -387,6 +413,8 @@ int naming_choose(const struct manifest *m, const char *name,
 
     if (name != NULL && strcmp(name, naming_usual(m)) == 0) {
         add_own_name(&all, m);
+    } else if (name != NULL && m->served_path != NULL) {
+        add_served_name(&all, m->served_path, name);
     }
     visit_paths(&all, m, find_doubtful);
     if (map_count(all.doubtful) > 0) {

@@ -14,6 +14,8 @@
 #ifndef P2P_ENGINE_NAMING_H
 #define P2P_ENGINE_NAMING_H
 
+#include <stdbool.h>
+
 struct err;
 struct item_layout;
 struct manifest;
@@ -31,10 +33,14 @@ struct naming_disk {
  * harmless, else the escaped one. The result is borrowed from `m`. */
 const char *naming_usual(const struct manifest *m);
 
-/* Choose the layout for a download called `name`. If that is naming_usual() and
- * the disk refuses it, layout_own_name() gives the replacement; any other name
- * is kept. Pass NULL for the author's original, which gets every true name that
- * the disk accepts, harmless or not.
+/* Whether `local` is the form of `name` for a disk that refuses some of its
+ * characters. */
+bool naming_is_escaped(const char *local, const char *name);
+
+/* Choose the layout for a download called `name`. If that is naming_usual(), or
+ * the end of the served path, and the disk refuses it, layout_own_name() gives
+ * the replacement; any other name is kept. Pass NULL for the author's original,
+ * which gets every true name that the disk accepts, harmless or not.
  *
  * Returns 0, P2P_EINVAL if the disk refuses all forms of a name, or an error
  * from `disk`. Release `*out` with layout_unref(). No I/O except through

@@ -311,6 +311,9 @@ bool rule_place_is_at(const struct manifest *m, const char *relative)
         const bool is_last = strchr(at, '/') == NULL;
 
         free(name);
+        if (is_last && at != path && naming_is_escaped(relative, at)) {
+            return true;
+        }
         if (!is_same || is_last || relative[end] == '\0') {
             return is_same && is_last && relative[end] == '\0';
         }
