@@ -38,10 +38,13 @@ char *catalog_paths_name(const char *path, bool is_second)
     return standin;
 }
 
-/* Shortening can remove every separator, and a second name may have none. */
+/* Shortening can remove every separator from a served file's name. */
 bool catalog_paths_may_be_served(const char *name)
 {
-    return strchr(name, '~') != NULL || strstr(name, NAME_ESCAPE_SLASH) != NULL;
+    const bool may_be_shortened =
+        strchr(name, '~') != NULL && strlen(name) > TEXT_COMPONENT_MAX / 2;
+
+    return may_be_shortened || strstr(name, NAME_ESCAPE_SLASH) != NULL;
 }
 
 static void add(struct catalog_candidates *all, const struct catalog_file *f)

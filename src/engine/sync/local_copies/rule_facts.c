@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -229,7 +230,7 @@ static void check_single_file(struct rule_request *q, char *name)
         .true_name = name, .files = &file, .file_count = 1};
 
     word_check_add_item(q->terms->check, &m);
-    q->lacks_match = !rule_target_may_be_served(name) &&
+    q->lacks_match = !catalog_paths_may_be_served(name) &&
                      selection_is_void(q->terms->words, &m);
 }
 

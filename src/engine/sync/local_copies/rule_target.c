@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -27,18 +28,8 @@
 #include "trust/listing.h"
 #include "util/hex.h"
 #include "util/mem.h"
-#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest.h"
-
-/* Shortening can remove every separator from a served file's name. */
-bool rule_target_may_be_served(const char *name)
-{
-    const bool may_be_shortened =
-        strchr(name, '~') != NULL && strlen(name) > TEXT_COMPONENT_MAX / 2;
-
-    return may_be_shortened || strstr(name, NAME_FOLD_SEPARATOR) != NULL;
-}
 
 /* A copy that the user has saved under another name is not the rule's. */
 static bool is_at_top(const struct rule_terms *terms,
@@ -98,7 +89,7 @@ bool rule_target_is_in_directory(const struct rule_terms *terms,
         is = false;
     } else if (row->pending != NULL || *rest == '\0') {
         is = true;
-    } else if (!row->is_directory && rule_target_may_be_served(row->name)) {
+    } else if (!row->is_directory && catalog_paths_may_be_served(row->name)) {
         is = is_in_tree(terms, row, rest + (*rest == '/'));
     } else {
         is = is_at_top(terms, row);

@@ -33,7 +33,4 @@ bool rule_target_is_secondary(const struct rule_request *q,
 void rule_target_describe(const struct index_row *row, const char *directory,
                           struct followed_copy *copy);
 
-/* Whether a single file's name may stand for a longer, served path. */
-bool rule_target_may_be_served(const char *name);
-
 #endif /* P2P_ENGINE_RULE_TARGET_H */
