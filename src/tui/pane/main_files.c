@@ -413,8 +413,9 @@ static enum status_length longest_status(const struct ui *ui, int look)
 /* "nobody online" has the room of the status. */
 static bool is_skipped(const struct ui *ui, const struct main_item *item)
 {
-    const bool is_idle =
-        main_item_state(item) == TRANSFER_NONE || version_has_update(item);
+    const enum transfer_state state = main_item_state(item);
+    const bool is_idle = state == TRANSFER_NONE || state == TRANSFER_SHARING ||
+                         version_has_update(item);
 
     return is_idle && version_skipped(item) != NULL && !is_nobodys(ui, item);
 }

@@ -14,7 +14,6 @@
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -40,15 +39,6 @@ static bool is_left_out(const struct rule_request *q)
     }
 }
 
-/* The item's row in the TUI gives the reason too. */
-static void refresh_row(const struct follow_item *i)
-{
-    char hash[CARD_HASH_SIZE];
-
-    hex_encode(i->request.hash, INDEX_HASH, hash);
-    core_touch_file(i->rule->all->core, i->rule->terms.group, hash);
-}
-
 void follow_end_tell_left(struct follow_rule *r)
 {
     struct follow_item *i, *first = NULL;
@@ -59,7 +49,6 @@ void follow_end_tell_left(struct follow_rule *r)
     while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
         if (!i->is_told && is_left_out(&i->request)) {
             i->is_told = true;
-            refresh_row(i);
             first = count++ == 0 ? i : first;
         }
     }

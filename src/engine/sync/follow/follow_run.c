@@ -133,12 +133,23 @@ static void finish(struct follow_item *i, const struct catalog_file *f)
     follow_rule_drop_item(i);
 }
 
+/* The item's row names its obstacle. A download's result sets the last two
+ * before the item is planned. */
+static bool may_change_row(const struct rule_request *before,
+                           const struct rule_request *now)
+{
+    return now->obstacle != before->obstacle ||
+           now->awaits_turn != before->awaits_turn ||
+           now->obstacle == OBSTACLE_HIDDEN || now->obstacle == OBSTACLE_FAILED;
+}
+
 static void plan(struct follow_item *i, const struct catalog_file *f,
                  bool has_turn)
 {
     struct follow_rule *r = i->rule;
     const struct wanted_file *wanted = follow_rule_wanted(r, f->by, f->name);
     const struct rule_request before = i->request;
+    bool is_finished;
     struct rule_inputs inputs = {
         .file = f,
         .copies = count_copies(f),
@@ -152,7 +163,11 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
         index_get_hex(r->all->core->index, f->hash) == NULL) {
         volunteer(i, &inputs);
     }
-    if (local_copies_plan(&i->request, &inputs)) {
+    is_finished = local_copies_plan(&i->request, &inputs);
+    if (may_change_row(&before, &i->request)) {
+        core_touch_file(r->all->core, r->terms.group, f->hash);
+    }
+    if (is_finished) {
         finish(i, f);
         return;
     }
