@@ -313,28 +313,32 @@ char *catalog_paths_directory(const struct catalog *k, const char *words)
                                                          : spelled_alike);
 }
 
+/* Takes `words`. */
+static char *try_prefix(const struct catalog *k, char *words)
+{
+    char *prefix = catalog_paths_is_prefix(words) ? name_escape_flat(words)
+                                                  : catalog_paths_prefix(words);
+
+    if (catalog_paths_next_below(k, prefix, &(size_t){0}) == NULL) {
+        mem_set_string(&prefix, NULL);
+    }
+    free(words);
+    return prefix;
+}
+
 char *catalog_paths_find_prefix(const struct catalog *k, const char *words)
 {
-    char *(*const spell[])(const char *) = {mem_strdup, spelling_composed,
-                                            spelling_decomposed};
-    const size_t count = is_ascii(words) ? 1 : sizeof spell / sizeof *spell;
+    char *prefix;
 
     if (!name_escape_is_file_name(words, strcspn(words, "/"))) {
         return NULL;
     }
-    for (size_t i = 0; i < count; i++) {
-        char *spelled = spell[i](words);
-        char *prefix = catalog_paths_is_prefix(words)
-                           ? name_escape_flat(spelled)
-                           : catalog_paths_prefix(spelled);
-
-        free(spelled);
-        if (catalog_paths_next_below(k, prefix, &(size_t){0}) != NULL) {
-            return prefix;
-        }
-        free(prefix);
+    prefix = try_prefix(k, mem_strdup(words));
+    if (prefix != NULL || is_ascii(words)) {
+        return prefix;
     }
-    return NULL;
+    prefix = try_prefix(k, spelling_composed(words));
+    return prefix != NULL ? prefix : try_prefix(k, spelling_decomposed(words));
 }
 
 static bool has_directory(const struct catalog *k, const char *words)
