@@ -6,10 +6,7 @@ on several connections and without a pause.
     bench_hash_flood.py [loopback] [limit] [link]     (about half a minute each)
 """
 import os
-import struct
 import sys
-import threading
-from typing import Callable
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, '..', 'system', name) for name in ('lib', 'peers')]
@@ -19,45 +16,13 @@ from bench_transfer import Ours  # noqa: E402
 from clientlib import BUILD, Failure, run  # noqa: E402
 from costlib import enter_own_network  # noqa: E402
 from data_plane_access import Door, exported, port_of  # noqa: E402
-from peerlib import EXTENDED, HASH_REQUEST, HASHES, HAVE_NONE, Torrent, bdecode  # noqa: E402
+from floodlib import Flood  # noqa: E402
+from peerlib import Torrent  # noqa: E402
 from samples import MIB, write_random  # noqa: E402
 
 MIBS = {'loopback': 512, 'limit': 16, 'link': 16}
 MBIT = 20
-CONNECTIONS, UNDER_WAY, OUR_ID = 4, 16, 9
-COUNT = 512  # hashes or sums in a request
-
-
-class Flood(threading.Thread):
-    def __init__(self, door: Door, root: bytes, what: str) -> None:
-        super().__init__(daemon=True)
-        self.is_over, self.has_ended_well, self.answers = False, False, 0
-        self.peer = door.open()
-        self.peer.greet(door.info_hash)
-        handshake = self.hear(lambda kind, payload: kind == EXTENDED and payload[0] == 0)
-        self.peer.put(EXTENDED, b'\0d1:md8:p2p_sumsi%deee' % OUR_ID)
-        self.peer.put(HAVE_NONE)
-        if what == 'hashes':
-            self.request = HASH_REQUEST, root + struct.pack('>4I', 0, 0, COUNT, 0)
-        else:
-            sums_id = bdecode(handshake[1:])[0][b'm'][b'p2p_sums']
-            self.request = EXTENDED, struct.pack('>BB4I', sums_id, 0, 0, 0, 1, COUNT)
-
-    def hear(self, is_wanted: Callable[[int, bytes], bool]) -> bytes:
-        while True:
-            kind, payload = self.peer.next()
-            if is_wanted(kind, payload):
-                return payload
-
-    def run(self) -> None:
-        for _ in range(UNDER_WAY):
-            self.peer.put(*self.request)
-        while not self.is_over:
-            self.hear(lambda kind, payload: kind == HASHES or payload[:2] == bytes([OUR_ID, 1]))
-            self.answers += 1
-            self.peer.put(*self.request)
-        self.peer.close()
-        self.has_ended_well = True
+CONNECTIONS = 4
 
 
 def download(ours: Ours, path: str) -> float:
@@ -82,7 +47,7 @@ def measure(ours: Ours, kind: str) -> None:
         rivals.shape_loopback(MBIT)
     alone_s = download(ours, path)
     for what in 'hashes', 'sums':
-        floods = [Flood(door, root, what) for _ in range(CONNECTIONS)]
+        floods = [Flood(door.open(), door.info_hash, root, what) for _ in range(CONNECTIONS)]
         for flood in floods:
             flood.start()
         seconds = download(ours, path)
