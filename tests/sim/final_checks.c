@@ -225,6 +225,21 @@ static void check_offered(void)
     free(top);
 }
 
+/* Without the tracker and members, nobody can say that a copy is current. */
+static void check_unconfirmed(void)
+{
+    const struct command once = {.kind = COMMAND_FOLLOW,
+                                 .options = COMMAND_OPTION_ONCE,
+                                 .path = place_directory(SIM_PLACES - 1)};
+
+    world->is_cut_off[world->computer] = true;
+    if (sim_await(send_command(once)) == 0 ||
+        download_and_wait(SIM_PLACES - 1, false) == 0) {
+        sim_fail("status 0, but nobody has confirmed the version");
+    }
+    world->is_cut_off[world->computer] = false;
+}
+
 void final_check_copies(void)
 {
     for (unsigned place = 0; place < SIM_PLACES; place++) {
@@ -233,4 +248,5 @@ void final_check_copies(void)
     }
     apart_check();
     check_offered();
+    check_unconfirmed();
 }

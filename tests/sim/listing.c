@@ -118,6 +118,18 @@ static bool knows_any(const struct group *g)
     return true;
 }
 
+static bool finds_nobody(void *arg, const struct group *g)
+{
+    (void)arg, (void)g;
+    return false;
+}
+
+static bool expects_nobody(void *arg, const struct group *g, bool has_stored)
+{
+    (void)has_stored;
+    return finds_nobody(arg, g);
+}
+
 /* As engine_hooks.c does it. */
 static void on_files(struct core *c)
 {
@@ -128,9 +140,13 @@ static void on_files(struct core *c)
 
 void listing_open(struct core *c)
 {
-    /* The others are for a tracker that is given up, and this one never is. */
+    /* No member ever answers, so none is asked for a list. */
     static const struct groupfiles_neighbours members = {
-        .seek_early = call_members, .knows_any = knows_any};
+        .seek = finds_nobody,
+        .seek_early = call_members,
+        .knows_any = knows_any,
+        .expects_any = expects_nobody,
+        .has_any = finds_nobody};
 
     c->files = filelist_new(c);
     c->on_files = on_files;

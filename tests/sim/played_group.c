@@ -267,6 +267,8 @@ static void answer(void *arg)
         q.on_list(q.arg, P2P_ENOTRACKER, "away", NULL);
     } else if (q.on_manifest != NULL && played_group_is_away()) {
         q.on_manifest(q.arg, P2P_ENOTRACKER, "away", NULL);
+    } else if (q.seeks_list && played_group_is_away()) {
+        q.on_call(q.arg, P2P_ENOTRACKER, "away", NULL);
     } else if (q.on_list != NULL) {
         q.on_list(q.arg, 0, NULL, family.catalog);
     } else if (q.on_call != NULL && q.seeks_list) {
