@@ -65,6 +65,11 @@ def moved_to_hidden(lab: Lab, anna: Client, bob: Client) -> None:
           'without hidden names, the copy is whole again')
     os.rename(source + '/rc', source + '/.rc')
     arrives(bob, publish(lab, anna, bob))
+    for place in '', lab.path('course') + '/':
+        os.remove(copy + '/a.c')
+        bob.do('get club week %s --only a.c' % place)
+        check(set(tree(copy)) == {'a.c', 'b.c', 'rc', 'settings'},
+              'a get of one visible file neither needs consent nor gives it')
     check('begin with a dot' in bob.ask('get club week')['error']['message'], 'get still asks')
     bob.do('get club week %s/' % lab.path('course'))
     check(tree(copy) == tree(source), 'with consent, the file takes its new name')
@@ -93,6 +98,15 @@ def once(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(lab.path('job')) == tree(lab.path('source')), '--hidden fetches the rest')
 
 
+def after_a_look(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(lab, anna, bob, 'a.c', 'b.c')
+    bob.do('get club week %s/ --only a.c' % lab.path('course'))
+    publish(lab, anna, bob, '.envrc')
+    bob.do('follow club --into ' + lab.path('course'))
+    wait_note(bob, '.envrc')
+    wait_for(lambda: set(tree(lab.path('course', 'week'))) == {'a.c', 'b.c'}, 'all visible files')
+
+
 def no_original(lab: Lab, anna: Client, bob: Client) -> None:
     """If the author published her copy from there, everybody would lose the hidden files."""
     laptop = lab.client('laptop')
@@ -108,4 +122,5 @@ def no_original(lab: Lab, anna: Client, bob: Client) -> None:
     laptop.do('share %s club' % lab.path('laptop-files', 'week'))
 
 
-run(lambda: run_parts(delivered_without, moved_to_hidden, hidden_link, once, no_original))
+run(lambda: run_parts(delivered_without, moved_to_hidden, hidden_link, once, after_a_look,
+                      no_original))

@@ -40,11 +40,13 @@ char *follow_listing_explain_hidden(const struct follow_rule *r)
     char *names = NULL, *some, *text;
 
     while ((i = map_next(r->terms.requests, &cursor, NULL, NULL)) != NULL) {
-        char *item = local_copies_list_hidden(&i->request);
+        char *item =
+            count < NAMED_MAX ? local_copies_list_hidden(&i->request) : NULL;
 
-        if (item != NULL && count++ < NAMED_MAX) {
+        if (item != NULL) {
             commalist_add(&names, item);
         }
+        count += item != NULL || i->request.obstacle == OBSTACLE_HIDDEN;
         free(item);
     }
     if (names == NULL) {

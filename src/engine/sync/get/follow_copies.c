@@ -40,7 +40,8 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                              .filter = rule_terms_selection(&r->terms),
                              .source = SOURCE_GET,
                              .target = TARGET_ANYWHERE,
-                             .options.takes_hidden = r->terms.takes_hidden};
+                             .options.takes_hidden = r->terms.takes_hidden,
+                             .options.omits_hidden = !r->terms.takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
     const bool is_ordered =
         cost <= local_copies_room_left(r->all->core, &r->terms, cost) &&

@@ -23,7 +23,7 @@ struct request_result {
     /* With P2P_ECANCELED. */
     bool is_superseded; /* another request for the copy has taken its place */
     bool is_skipped;    /* the rule selects none of its files */
-    bool needs_consent; /* it has only hidden files, and they need that */
+    bool needs_consent; /* it has only hidden files, and no consent */
 };
 
 /* It may only record the result. The request's handle is no longer valid. */

@@ -31,7 +31,7 @@ static bool has_consent(const struct open_request *o,
 }
 
 /* The names that need consent, unless the copy is going to exclude them. Its
- * GET words do not count, since a link fetches files without one. */
+ * GET words do not count, since a guest's request adds files without one. */
 static char *list_coming(const struct open_request *o, const struct manifest *m,
                          const struct index_row *older)
 {

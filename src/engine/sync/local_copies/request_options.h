@@ -11,9 +11,11 @@
 struct request_options {
     enum keep_choice keep;
     bool is_sequential;
-    bool is_interactive;   /* may override an abandoned download */
-    bool takes_hidden;     /* consent to dotfiles (hidden_consent.h) */
-    bool adopts;           /* --adopt: build on the files at the path */
+    bool is_interactive; /* may override an abandoned download */
+    bool takes_hidden;   /* consent to dotfiles (hidden_consent.h) */
+    bool
+        omits_hidden; /* without consent, deliver the rest instead of failing */
+    bool adopts;      /* --adopt: build on the files at the path */
     bool updates_original; /* may update the user's own original */
     bool restores; /* download even the files that the user has deleted */
 };

@@ -17,7 +17,6 @@
 #include "engine/local/update/reselect.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/rule_list.h"
-#include "engine/sync/local_copies/rule_terms.h"
 #include "engine/sync/lookup/original.h"
 #include "engine/sync/lookup/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -130,9 +129,8 @@ bool request_selection_withholds(const struct open_request *o,
                                  const struct index_row *row)
 {
     struct core *c = o->all->core;
-    const struct rule_terms *terms = o->rule.terms;
 
-    if (!o->traits->needs_admission || (terms != NULL && terms->takes_hidden)) {
+    if (!o->options.omits_hidden) {
         return false;
     }
     return !has_accepted_hidden(row) &&
@@ -140,17 +138,38 @@ bool request_selection_withholds(const struct open_request *o,
                c, index_main(c->index, &o->attempt->listing, INDEX_ORIGINAL));
 }
 
-/* `get` delivers all that it selects, and so asks for consent instead. A link
- * leaves the matter as it is. */
+/* Whether the request's --only asks for no hidden file of a copy that goes
+ * without them. */
+static bool asks_for_visible_part(const struct open_request *o,
+                                  const struct manifest *m,
+                                  const struct index_row *row)
+{
+    struct file_selection *asked = NULL;
+    bool is_visible;
+
+    if (o->only == NULL || row == NULL || !row->lacks_hidden) {
+        return false;
+    }
+    selection_add(&asked, SELECT_ONLY, o->only);
+    is_visible = !selection_needs_consent(asked, m);
+    selection_clear(&asked);
+    return is_visible;
+}
+
+/* `get` delivers all that it selects, and so asks for consent instead. The
+ * request of a guest changes no consent. */
 static void settle_hidden(struct file_selection **changes,
                           const struct open_request *o,
                           const struct manifest *m, const struct index_row *row)
 {
-    if (o->traits->keeps_selection && m->is_directory &&
-        selection_needs_consent(NULL, m)) {
-        selection_add(changes, SELECT_NO_HIDDEN,
-                      request_selection_withholds(o, row) ? SELECT_EVERYTHING
-                                                          : "");
+    if (!o->traits->keeps_selection || !m->is_directory ||
+        !selection_needs_consent(NULL, m)) {
+        return;
+    }
+    if (request_selection_withholds(o, row)) {
+        selection_add(changes, SELECT_NO_HIDDEN, SELECT_EVERYTHING);
+    } else if (!asks_for_visible_part(o, m, row)) {
+        selection_add(changes, SELECT_NO_HIDDEN, "");
     }
 }
 

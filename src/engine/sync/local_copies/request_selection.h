@@ -21,7 +21,7 @@ int request_selection_choose(const struct open_request *o,
                              const struct index_row *row, struct bitfield **out,
                              struct err *e);
 
-/* Whether this is a rule's download that must leave out hidden files. */
+/* Whether the download must leave out hidden files. */
 bool request_selection_withholds(const struct open_request *o,
                                  const struct index_row *row);
 

@@ -144,6 +144,7 @@ static struct copy_request make_request(const struct rule_pass *pass)
                                            q->retry.code == P2P_EOCCUPIED),
         .options.updates_original = terms->updates_original,
         .options.takes_hidden = terms->takes_hidden,
+        .options.omits_hidden = !terms->takes_hidden,
         .is_paused = pass->inputs->is_paused};
 
     if (terms->traits->stays_in_directory) {
