@@ -11,6 +11,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/local_copies/local_copies.h"
@@ -29,6 +30,7 @@
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/path_check/path_monitor.h"
+#include "engine/sync/placement/job_mark.h"
 #include "engine/sync/placement/removed_items.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -136,6 +138,24 @@ void local_copies_refill(struct rule_request *q, struct index_row *row)
                           rule_target_has_rule_elsewhere(q));
     }
     local_copies_forget(c, row, 0);
+}
+
+/* A secondary copy that a job delivers is the job's, whoever has made it. */
+static void finish(const struct rule_pass *pass)
+{
+    const struct rule_terms *terms = pass->request->terms;
+    const struct index_row *row = pass->copy;
+
+    pass->request->obstacle = OBSTACLE_NONE;
+    if (row != NULL && row->role == INDEX_FURTHER && terms->subtree == NULL) {
+        struct profiledb *db = profile_db(terms->core->profile);
+        const struct job_copy copy = {terms->key, row->by, row->directory,
+                                      row->file_name};
+
+        if (!job_mark_is_of_once(db, copy)) {
+            job_mark_store(db, copy, terms->directory, false);
+        }
+    }
 }
 
 /* ---- Waiting ------------------------------------------------------------ */
@@ -271,7 +291,7 @@ static bool take_step(struct rule_pass *pass, const struct rule_facts *f,
         await(pass, f, step);
         return false;
     default:
-        q->obstacle = OBSTACLE_NONE;
+        finish(pass);
         return false;
     }
 }

@@ -87,8 +87,8 @@ static void on_result(void *request, struct request_result result)
  * made later cannot claim the copy. */
 static bool makes_job_copy(const struct rule_request *q)
 {
-    return q->terms->traits->stays_in_directory &&
-           (q->is_secondary || rule_target_stored_rule(q) == NULL);
+    return q->terms->traits->stays_in_directory && !q->is_secondary &&
+           rule_target_stored_rule(q) == NULL;
 }
 
 static struct rule_demand make_demand(const struct rule_pass *pass)
