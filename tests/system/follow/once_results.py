@@ -47,7 +47,10 @@ def confirmed_by_nobody(lab: Lab, anna: Client, client: Client) -> None:
     lab.tracker.stop()
     bob.expect(0, 'follow', 'club', 'notes', '--once', '--into', lab.path('copy'))
     said = bob.expect(3, 'follow', 'club', '--once', '--into', lab.path('copy')).stderr
-    check('album is here, but may be outdated' in said, '--once names the item: ' + said)
+    check('album may be outdated' in said, '--once names the item: ' + said)
+    for processed in ALBUM:
+        os.remove(lab.path('copy', 'album', processed))
+    bob.expect(3, 'follow', 'club', '--once', '--into', lab.path('copy'))
     lab.tracker.start()
 
 

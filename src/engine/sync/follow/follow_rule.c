@@ -206,7 +206,6 @@ void follow_rule_free(struct follow_rule *r)
     }
     path_survey_free(r->terms.survey);
     served_subtree_free(r->terms.subtree);
-    free(r->unconfirmed);
     free(r->terms.key);
     free(r->terms.group);
     free(r->terms.by);

@@ -77,11 +77,8 @@ struct follow_rule {
      * has changed since. */
     uint32_t writes_before;
     bool has_changed_disk;
-    /* Its list is not the tracker's, so members must confirm each version. The
-     * name of the first item that none has confirmed, or NULL. */
-    bool needs_members;
-    char *unconfirmed;
-    bool is_listed; /* the tracker has sent the file list */
+    bool is_confirmed; /* as the newest, for each item (newest_version.h) */
+    bool is_listed;    /* the tracker has sent the file list */
     /* Whether an item waits for its time, and whether the counts of copies have
      * just been refreshed. A volunteer downloads only on fresh counts. */
     bool has_wanted, is_fresh;

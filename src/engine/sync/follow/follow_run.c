@@ -13,7 +13,6 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_delay.h"
-#include "engine/sync/lookup/newest_version.h"
 #include "engine/sync/placement/listed_files.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -100,29 +99,13 @@ static void volunteer(struct follow_item *i, struct rule_inputs *inputs)
                  (uint64_t)inputs->delay_ms << 16 | own >> 48;
 }
 
-/* Nobody need confirm the user's own original to its computer. */
-static void note_result(const struct follow_item *i,
-                        const struct catalog_file *f)
-{
-    struct follow_rule *r = i->rule;
-    struct core *c = r->all->core;
-    const struct index_row *row = local_copies_rule_row(&i->request);
-
-    if (row == NULL) {
-        return;
-    }
-    r->has_changed_disk |= row->last_write > r->writes_before;
-    if (r->needs_members && r->unconfirmed == NULL &&
-        !original_is_mine(c, row) &&
-        !newest_version_is_offered(c, r->terms.group, f->hash)) {
-        r->unconfirmed = mem_strdup(i->name);
-    }
-}
-
-static void finish(struct follow_item *i, const struct catalog_file *f)
+static void finish(struct follow_item *i)
 {
     if (follow_rule_is_once(i->rule)) {
-        note_result(i, f);
+        const struct index_row *row = local_copies_rule_row(&i->request);
+
+        i->rule->has_changed_disk |=
+            row != NULL && row->last_write > i->rule->writes_before;
     } else {
         follow_waits_end(&i->rule->all->waits, i->wait);
     }
@@ -168,7 +151,7 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
         core_touch_file(r->all->core, r->terms.group, f->hash);
     }
     if (is_finished) {
-        finish(i, f);
+        finish(i);
         return;
     }
     if (memcmp(before.hash, i->request.hash, INDEX_HASH) != 0) {

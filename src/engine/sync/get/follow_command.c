@@ -70,9 +70,7 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
                        *r = follow_options_make_rule(p, g);
 
     if (follow_rule_is_once(r)) {
-        once_result_expect(r, command->request);
-        r->needs_members =
-            !p->has_tracker_list && !core_is_of_screen(c, command->request);
+        once_result_expect(r, command->request, p->has_tracker_list);
     }
     if (must_last) {
         follow_accepted_store(r, filelist_catalog(c->files, r->terms.group),

@@ -17,11 +17,11 @@ struct pending_follow {
     /* The exclusions of the orphan's rule; or NULL. They are not passed as
      * text, since those that release 0.9 stored must stay case-sensitive. */
     struct file_selection *exclusions;
-    bool has_tracker_list;
-    bool has_into;       /* the user has named the directory */
-    struct listing item; /* zeros for a whole group */
-    char *directory;     /* the rule's, once the item is known */
-    size_t cursor;       /* in the index, while the copies are checked */
+    bool has_tracker_list; /* newest_version_has_tracker() */
+    bool has_into;         /* the user has named the directory */
+    struct listing item;   /* zeros for a whole group */
+    char *directory;       /* the rule's, once the item is known */
+    size_t cursor;         /* in the index, while the copies are checked */
     /* The check of the rule's directory, for --once or --into; or NULL. */
     struct path_survey *survey;
     struct err refusal; /* of that directory */

@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/get/follow_accepted.h"
@@ -18,12 +19,15 @@
 #include "engine/sync/get/follow_copies.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/lookup/newest_version.h"
+#include "engine/sync/lookup/original.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "engine/sync/placement/served_subtree.h"
 #include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
+#include "trust/listing.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -189,17 +193,51 @@ static char *describe_empty_selection(const struct follow_rule *r)
     return text;
 }
 
+/* Whether the rule's result depends on which version of `f` is the newest. It
+ * leaves the user's own original alone, unless it names that. */
+static bool is_concerned(const struct follow_rule *r,
+                         const struct catalog_file *f)
+{
+    const struct rule_terms *terms = &r->terms;
+    const struct listing l = catalog_listing(f);
+
+    if (f->publisher == NULL || catalog_file_is_older(f) ||
+        !rule_terms_cover(terms, l.group, l.by, l.name) ||
+        !served_subtree_covers(terms->subtree, f->by, f->name)) {
+        return false;
+    }
+    return terms->updates_original || original_of(r->all->core, &l) == NULL;
+}
+
+/* One of the rule's items that no member offers, or NULL. */
+static const struct catalog_file *find_unconfirmed(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const struct catalog *k = filelist_loaded(c->files, r->terms.group);
+    const struct catalog_file *f;
+
+    for (size_t at = 0; k != NULL && (f = catalog_next(k, &at)) != NULL;) {
+        if (is_concerned(r, f) &&
+            !newest_version_is_offered(c, r->terms.group, f->hash)) {
+            return f;
+        }
+    }
+    return NULL;
+}
+
 static void end_with_all_files(struct follow_rule *r)
 {
     struct core *c = r->all->core;
+    const struct catalog_file *doubted =
+        r->is_confirmed || r->accepted != NULL ? NULL : find_unconfirmed(r);
 
     if (r->was_canceled) {
         follow_end_rule(r, P2P_ECANCELED, _("canceled"));
         return;
     }
-    if (r->unconfirmed != NULL) {
+    if (doubted != NULL) {
         char *text =
-            newest_version_describe_doubt(c, r->terms.group, r->unconfirmed);
+            newest_version_describe_doubt(c, r->terms.group, doubted->name);
 
         follow_end_rule(r, P2P_ENOTRACKER, text);
         free(text);
@@ -309,10 +347,14 @@ static void on_end(struct follow_rule *r, int code, const char *text)
 static const struct follow_events once_events = {
     .on_run = on_run, .on_file = follow_accepted_store_file, .on_end = on_end};
 
-void once_result_expect(struct follow_rule *r, uint64_t request)
+void once_result_expect(struct follow_rule *r, uint64_t request,
+                        bool has_tracker_list)
 {
     r->events = &once_events;
     r->request = request;
+    r->is_confirmed = has_tracker_list ||
+                      core_is_of_screen(r->all->core, request) ||
+                      find_unconfirmed(r) == NULL;
     r->writes_before = transfer_pool_writes(r->all->core);
     task_own(r->all->core, request, cancel, r);
 }

@@ -4,6 +4,7 @@
 #ifndef P2P_ENGINE_ONCE_RESULT_H
 #define P2P_ENGINE_ONCE_RESULT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct core;
@@ -11,7 +12,8 @@ struct follow_rule;
 
 /* The command `request` waits for the new rule `r`, which ends with its answer.
  */
-void once_result_expect(struct follow_rule *r, uint64_t request);
+void once_result_expect(struct follow_rule *r, uint64_t request,
+                        bool has_tracker_list);
 
 /* Go on with the files that a screen asked for in an earlier run
  * (follow_accepted.h). Call after follows_open(). */

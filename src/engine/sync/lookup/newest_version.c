@@ -38,7 +38,7 @@ char *newest_version_describe_doubt(struct core *c, const char *group,
                               ? _(err_text(P2P_ENOMAJORITY))
                               : route_absence(c, group);
     char *shown = spelling_shown(name);
-    char *text = mem_printf(_("%s is here, but may be outdated: no reachable "
+    char *text = mem_printf(_("%s may be outdated: no reachable "
                               "member has this version, and %s"),
                             shown, absence);
 
