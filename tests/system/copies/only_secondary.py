@@ -60,6 +60,8 @@ def stays_stopped(lab: Lab, anna: Client, bob: Client) -> None:
     bob.start()
     state = 'info club films --at ' + lab.path('backup', 'films')
     wait_rounds(bob, lambda: bob.do(state)['state'] == 'stopped', 'the backup to be stopped')
+    bob.do("follow club --only '*.jpg' --into " + lab.path('pictures'))
+    check(not bob.do('get club films %s/' % lab.path('spare'))[0]['main'], 'another backup')
     check([row['user'] for row in anna.do('copies club films') if row['online']] == ['anna'],
           'unshare outlasts the main copy')
     bob.do('resume club films')

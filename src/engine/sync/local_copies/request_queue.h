@@ -84,9 +84,8 @@ struct request_attempt {
     bool is_busy;                /* a callback is outstanding */
     bool asks_tracker;           /* that callback may wait for the tracker */
     bool is_listed;              /* `listing` is set */
-    bool
-        is_confirmed; /* the tracker or a member has named the newest version */
-    bool is_folder;   /* that is a folder's */
+    bool is_confirmed;           /* as the newest (newest_version.h) */
+    bool is_folder;              /* that is a folder's */
     bool has_raw_target; /* request_path_fix_target() awaits `queries` */
     bool is_new;         /* the transfer was created for it */
     bool has_resumed;    /* the copy that it joined was paused or complete */

@@ -58,8 +58,19 @@ static bool is_unlisted(struct core *c, const struct index_row *row)
     return k != NULL && catalog_is_gone(k, &l);
 }
 
+static bool has_stopped_copy(struct index *x, const struct listing *item)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(x, item->name, row);
+    } while (row != NULL &&
+             !(index_is_of(row, item) && step_pause_is_stopped(row)));
+    return row != NULL;
+}
+
 /* A secondary copy is seeded only if its version is still listed, and the
- * user has not stopped the main copy. */
+ * user has not stopped the main copy, or without one any other. */
 static bool may_seed_secondary(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_loaded(c->files, row->group);
@@ -71,7 +82,8 @@ static bool may_seed_secondary(struct core *c, const struct index_row *row)
         return false;
     }
     main_copy = index_main(c->index, &l, INDEX_ANY_KIND);
-    return main_copy == NULL || !step_pause_is_stopped(main_copy);
+    return main_copy != NULL ? !step_pause_is_stopped(main_copy)
+                             : !has_stopped_copy(c->index, &l);
 }
 
 static enum copy_activity find_seeding(const struct index_row *row)
