@@ -5,7 +5,7 @@ import os
 
 from backloglib import run_parts
 from clientlib import Client, Lab, allow_inspection, check, run, wait_for, wait_rounds
-from placelib import fill, listed, tree
+from placelib import fill, listed, tree, wait_away
 from statuslib import shell
 
 
@@ -68,6 +68,17 @@ def stays_stopped(lab: Lab, anna: Client, bob: Client) -> None:
     wait_seeders(anna, 2)
 
 
+def stands_in(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(lab, anna, bob, 'a.mkv')
+    get_twice(lab, bob, 'main', 'backup')
+    os.rename(lab.path('main', 'films'), lab.path('moved'))
+    wait_away(bob, 'films')
+    bob.do('unshare club films')
+    wait_seeders(anna, 1)
+    bob.do('resume club films')
+    wait_seeders(anna, 2)
+
+
 def skipped_by_rule(lab: Lab, anna: Client, bob: Client) -> None:
     publish(lab, anna, bob, 'a.mkv')
     anna.do('share %s club' % lab.path('source', 'films', 'a.mkv'))
@@ -106,4 +117,4 @@ def confirms_removal(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 allow_inspection()
-run(lambda: run_parts(seeded, stays_stopped, skipped_by_rule, confirms_removal))
+run(lambda: run_parts(seeded, stays_stopped, stands_in, skipped_by_rule, confirms_removal))

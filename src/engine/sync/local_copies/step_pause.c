@@ -75,15 +75,20 @@ static void apply_to_item(const struct transfer *t, bool is_running)
 }
 
 /* The main copy holds the paused state of the whole item. So it can be paused
- * even while it is unavailable, if a secondary copy is being offered. */
+ * and resumed while it is unavailable, if a secondary copy stands in. */
+static bool has_stand_in(const struct transfer *t)
+{
+    return transfer_is_lost(t) && !transfer_is_going(t) &&
+           transfer_row_backup(transfer_core(t), transfer_row(t)) != NULL;
+}
+
 void local_copies_pause_copy(struct transfer *t, uint64_t request)
 {
     struct core *c = transfer_core(t);
     struct index_row *row = index_find(c->index, &transfer_row(t)->key);
 
     apply_to_item(t, false);
-    if (!transfer_is_lost(t) || transfer_is_going(t) ||
-        transfer_row_backup(c, row) == NULL) {
+    if (!has_stand_in(t)) {
         transfer_pause(t, request);
         return;
     }
@@ -97,7 +102,12 @@ void local_copies_pause_copy(struct transfer *t, uint64_t request)
 void local_copies_resume_copy(struct transfer *t, uint64_t request)
 {
     apply_to_item(t, true);
-    transfer_resume(t, request);
+    if (has_stand_in(t) && transfer_row(t)->wish == INDEX_THIS_VERSION) {
+        transfer_resume(t, 0);
+        transfer_reply_row(t, request);
+    } else {
+        transfer_resume(t, request);
+    }
 }
 
 void step_pause_unawaited(struct core *c, const struct index_row *row)
