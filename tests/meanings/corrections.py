@@ -43,6 +43,10 @@ def counts_more(s: Situation, fact: str, old: Any, new: Any) -> bool:
     return bool(re.fullmatch(COUNTS, fact)) and new == old + 1
 
 
+def tells_of_seeding(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return counts_more(s, fact, old, new) or (fact.startswith('answer.') and 'warning' in fact)
+
+
 def seeds_secondary(s: Situation) -> bool:
     return (any(counts_more(s, fact, *values) for fact, values in s.differences.items())
             and any(has_sent(s, computer, 'download_file', 'follow') >= 2
@@ -115,7 +119,7 @@ def withholds_hidden(s: Situation) -> bool:
 
 CORRECTIONS: list[Correction] = [
     Correction(
-        'a secondary copy of the newest version is seeded', seeds_secondary, counts_more,
+        'a secondary copy of the newest version is seeded', seeds_secondary, tells_of_seeding,
         [*ALBUM, 'bob: download_file club album ~/', 'bob: download_file club album spare/',
          'bob: forget club album']),
     Correction(

@@ -34,7 +34,7 @@ def seeded(lab: Lab, anna: Client, bob: Client) -> None:
     carol = lab.member('carol', 'club', anna)
     publish(lab, anna, bob, 'a.mkv')
     get_twice(lab, bob, 'main', 'backup', 'spare')
-    bob.do('forget club films')
+    check('still_seeded' in bob.ask('forget club films')['warnings'], 'forget says so')
     bob.stop()
     bob.start()
     anna.do('wait club films --copies 2')

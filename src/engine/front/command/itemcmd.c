@@ -652,6 +652,23 @@ void itemcmd_stop_share(struct core *c, const struct command *command)
     }
 }
 
+void itemcmd_warn_of_backup(struct core *c, const struct index_row *row,
+                            uint64_t request)
+{
+    const struct index_row *backup = row->role == INDEX_MAIN && !row->is_paused
+                                         ? transfer_row_backup(c, row)
+                                         : NULL;
+
+    if (backup != NULL && backup->serial >= row->serial) {
+        char *text =
+            mem_printf(_("%s/%s is still seeded; 'unshare' stops that."),
+                       backup->directory, backup->file_name);
+
+        task_warn_on_success(c, request, "still_seeded", row->group, text);
+        free(text);
+    }
+}
+
 void itemcmd_forget(struct core *c, const struct command *command)
 {
     struct index_row *row;
@@ -663,6 +680,7 @@ void itemcmd_forget(struct core *c, const struct command *command)
         itemcmd_refuse(c, command, &e);
     } else {
         webcover_removing(c, row, false, command->request);
+        itemcmd_warn_of_backup(c, row, command->request);
         local_copies_forget(c, row, command->request);
     }
 }

@@ -6,14 +6,22 @@
 #define P2P_ENGINE_ITEMCMD_H
 
 struct core;
+#include <stdint.h>
+
 struct command;
 struct err;
+struct index_row;
 struct transfer;
 
 /* Reply with `e`, the failure to find the command's item on this computer. For
  * a misspelt name, the reply suggests the item that is here. */
 void itemcmd_refuse(struct core *c, const struct command *command,
                     const struct err *e);
+
+/* Call before `row` is removed or forgotten. Tells the command of a secondary
+ * copy that is then seeded in its place. */
+void itemcmd_warn_of_backup(struct core *c, const struct index_row *row,
+                            uint64_t request);
 
 /* Returns the transfer that a command names, or NULL after refusing it. */
 struct transfer *itemcmd_find(struct core *c, const struct command *command);

@@ -291,6 +291,7 @@ void remove_command_run(struct core *c, const struct command *command)
 
     if (t != NULL) {
         webcover_removing(c, transfer_row(t), true, command->request);
+        itemcmd_warn_of_backup(c, transfer_row(t), command->request);
         undo_soon(c->undo, transfer_row(t));
         transfer_remove_data(
             t, command_has(command, COMMAND_OPTION_DELETE_ORIGINAL),
