@@ -85,6 +85,9 @@ def stays_away(lab: Lab, anna: Client, bob: Client) -> None:
           and not os.path.exists(job + '/removed'), 'removed and forgotten folders stay away')
     bob.do('follow club --once --into ' + lab.path('other'))
     check(tree(lab.path('other')) == tree(lab.path('source')), 'another directory gets them')
+    bob.do('remove club backed-up --at ' + lab.path('other', 'backed-up'))
+    bob.do('follow club --once --into ' + lab.path('other'))
+    check(not os.path.exists(lab.path('other', 'backed-up')), "a removed secondary copy stays away")
 
 
 def fills_again(lab: Lab, anna: Client, bob: Client) -> None:

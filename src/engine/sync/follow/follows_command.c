@@ -170,11 +170,7 @@ void follows_note_command(struct core *c, const struct command *command)
     if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
         command->name != NULL) {
         (void)transfer_row_of_command(c, command, &row, &(struct err){0});
-        if (row != NULL && row->role == INDEX_MAIN) {
-            decline(c, row, command);
-        } else {
-            note_removal(c, row);
-        }
+        decline(c, row, command);
         decline(c, local_copies_find_pending(c, command), command);
     }
     while (command->kind == COMMAND_CLEAR &&

@@ -87,7 +87,10 @@ static char *former_place(const struct rule_request *q)
         return NULL; /* `get` would put it inside what is left of it */
     }
     if (row == NULL) {
-        return removed_items_find_path(terms->core, &l, &(int64_t){0});
+        return removed_items_find_path(
+            terms->core, &l,
+            terms->traits->stays_in_directory ? terms->directory : NULL,
+            &(int64_t){0});
     }
     return mem_printf("%s/%s", row->directory,
                       row->has_own_name ? "" : row->file_name);

@@ -268,7 +268,8 @@ static bool is_removed_here(const struct rule_pass *pass)
 {
     const struct rule_terms *terms = pass->request->terms;
     int64_t ms = 0;
-    char *path = removed_items_find_path(terms->core, &pass->listing, &ms);
+    char *path = removed_items_find_path(terms->core, &pass->listing,
+                                         terms->directory, &ms);
     bool is = false;
 
     if (path != NULL && mounts_is_below(path, terms->directory)) {

@@ -31,17 +31,28 @@ void job_mark_store(struct profiledb *db, struct job_copy copy,
     free(key);
 }
 
-bool job_mark_is_of_once(struct profiledb *db, struct job_copy copy)
+char *job_mark_find_into(struct profiledb *db, struct job_copy copy)
 {
-    char *key = make_key(copy);
+    char *key = make_key(copy), *into = NULL;
     uint8_t *stored = NULL;
     size_t size = 0;
-    const bool is = profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key),
-                                  &stored, &size) == 0 &&
-                    strlen((char *)stored) == size;
 
+    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &stored,
+                      &size) == 0 &&
+        strlen((char *)stored) == size) {
+        into = mem_strdup((char *)stored);
+    }
     free(stored);
     free(key);
+    return into;
+}
+
+bool job_mark_is_of_once(struct profiledb *db, struct job_copy copy)
+{
+    char *into = job_mark_find_into(db, copy);
+    const bool is = into != NULL;
+
+    free(into);
     return is;
 }
 

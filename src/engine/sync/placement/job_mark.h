@@ -17,7 +17,10 @@ struct job_copy {
 void job_mark_store(struct profiledb *db, struct job_copy copy,
                     const char *into, bool is_of_get);
 
-/* Whether the copy has a mark, and not from `get` of a served directory. */
+/* The --into of the copy's mark, for free(). NULL if it has none, or one from
+ * `get` of a served directory. The second function says whether there is one.
+ */
+char *job_mark_find_into(struct profiledb *db, struct job_copy copy);
 bool job_mark_is_of_once(struct profiledb *db, struct job_copy copy);
 
 /* Whether the copy was made for another --into than this. */

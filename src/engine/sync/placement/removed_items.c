@@ -4,6 +4,8 @@
  *   "group GROUP_ID"             no value; the group was followed at some time
  *   "removed GROUP_ID BY NAME"   the user has removed the item; empty, or the
  *                                path of its copy, and the time
+ *   "removed GROUP_ID BY NAME/INTO"   the same for the secondary copy of the
+ * job with that --into
  */
 #include "config.h"
 
@@ -20,6 +22,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/path_check/path_survey.h"
+#include "engine/sync/placement/job_mark.h"
 #include "trust/listing.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -57,29 +60,55 @@ static char *removal_key(const char *group_id, const char *by, const char *name)
     return mem_printf("removed %s %s %s", group_id, by, name);
 }
 
-void removed_items_add_copy(struct core *c, const struct index_row *row)
+static char *job_key(const struct listing *l, const char *into)
 {
+    return mem_printf("removed %s %s %s/%s", l->group, l->by, l->name, into);
+}
+
+/* Frees `key`. */
+static void store_path(struct core *c, char *key, const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name);
     struct buf value;
 
-    if (!row->is_directory && row->state == INDEX_INCOMPLETE) {
+    buf_init(&value, PACK_MAX);
+    pack_text(&value, path);
+    pack_number(&value, (uint64_t)clock_wall_ms());
+    set(c, key, buf_head(&value), buf_length(&value));
+    buf_close(&value);
+    free(path);
+}
+
+static void add_secondary(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+    const struct job_copy copy = {g != NULL ? group_key(g) : "", row->by,
+                                  row->directory, row->file_name};
+    char *into = job_mark_find_into(profile_db(c->profile), copy);
+    struct listing l;
+
+    if (into != NULL) {
+        indexrow_listing(row, &l);
+        store_path(c, job_key(&l, into), row);
+    }
+    free(into);
+}
+
+void removed_items_add_copy(struct core *c, const struct index_row *row)
+{
+    if (row->role == INDEX_FURTHER && row->pending == NULL) {
+        add_secondary(c, row);
+    } else if (!row->is_directory && row->state == INDEX_INCOMPLETE) {
         removed_items_set(c, row->group_id, row->by, row->name, true);
     } else if (has(c, mem_printf("group %s", row->group_id))) {
-        char *path = mem_join(row->directory, row->file_name);
-
-        buf_init(&value, PACK_MAX);
-        pack_text(&value, path);
-        free(path);
-        pack_number(&value, (uint64_t)clock_wall_ms());
-        set(c, removal_key(row->group_id, row->by, row->name), buf_head(&value),
-            buf_length(&value));
-        buf_close(&value);
+        store_path(c, removal_key(row->group_id, row->by, row->name), row);
     }
 }
 
-char *removed_items_find_path(struct core *c, const struct listing *l,
-                              int64_t *wall_ms)
+/* Frees `key`. */
+static char *load_path(struct core *c, char *key, int64_t *wall_ms)
 {
-    char *key = removal_key(l->group, l->by, l->name), *path = NULL;
+    char *path = NULL;
     uint8_t *value = NULL;
     size_t size = 0;
 
@@ -93,6 +122,16 @@ char *removed_items_find_path(struct core *c, const struct listing *l,
     free(value);
     free(key);
     return path;
+}
+
+char *removed_items_find_path(struct core *c, const struct listing *l,
+                              const char *into, int64_t *wall_ms)
+{
+    char *path = into != NULL ? load_path(c, job_key(l, into), wall_ms) : NULL;
+
+    return path != NULL
+               ? path
+               : load_path(c, removal_key(l->group, l->by, l->name), wall_ms);
 }
 
 static void survey_file(void *survey, const struct profiledb_row *row)

@@ -20,11 +20,11 @@ void removed_items_set(struct core *c, const char *group_id, const char *by,
 bool removed_items_has(struct core *c, const char *group_id, const char *by,
                        const char *name);
 /* Add the item of `row`. For a folder or a finished file, also record where it
- * lay and when; removed_items_find_path() returns that path, for free(), or
- * NULL. */
+ * lay and when. A secondary copy counts only for the job that has made it. */
 void removed_items_add_copy(struct core *c, const struct index_row *row);
+/* Returns that path, for free(), or NULL. `into` is a job's, or NULL. */
 char *removed_items_find_path(struct core *c, const struct listing *l,
-                              int64_t *wall_ms);
+                              const char *into, int64_t *wall_ms);
 
 /* Have the survey look for each of those files. Blocks. */
 void removed_items_survey(struct profiledb *db, struct path_survey *survey);
