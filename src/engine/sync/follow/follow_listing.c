@@ -46,7 +46,8 @@ char *follow_listing_explain_hidden(const struct follow_rule *r)
         if (item != NULL) {
             commalist_add(&names, item);
         }
-        count += item != NULL || i->request.obstacle == OBSTACLE_HIDDEN;
+        count += count < NAMED_MAX ? item != NULL
+                                   : i->request.obstacle == OBSTACLE_HIDDEN;
         free(item);
     }
     if (names == NULL) {

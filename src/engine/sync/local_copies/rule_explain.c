@@ -153,33 +153,51 @@ static char *why_not_arriving(const struct rule_request *q)
     return local_copies_is_moving(q) ? NULL : why_stalled(q, row);
 }
 
-char *local_copies_list_hidden(const struct rule_request *q)
+/* The first few names that the rule's copy lacks, or NULL; free(). The rule may
+ * have excluded them a moment ago. */
+static char *list_withheld(const struct rule_request *q)
 {
     const struct index_row *row = local_copies_rule_row(q);
+    const struct manifest *m;
     struct file_selection *own;
-    char *name, *names, *list;
+    char *names;
 
-    if (q->terms->takes_hidden) {
+    if (row == NULL || row->transfer == NULL || !row->lacks_hidden) {
         return NULL;
     }
-    if (row == NULL || row->transfer == NULL || !row->lacks_hidden) {
-        return q->obstacle == OBSTACLE_HIDDEN ? spelling_shown(q->name) : NULL;
+    m = transfer_manifest(row->transfer);
+    if (q->terms->takes_hidden ||
+        !selection_needs_consent(q->terms->words, m)) {
+        return NULL;
     }
     own = transfer_choice_filter(row->transfer);
-    names = selection_list_withheld(own, transfer_manifest(row->transfer));
-    name = spelling_shown(q->name);
-    list = names != NULL ? mem_printf("%s (%s)", name, names) : NULL;
+    names = selection_list_withheld(own, m);
+    selection_clear(&own);
+    return names;
+}
+
+char *local_copies_list_hidden(const struct rule_request *q)
+{
+    char *names = list_withheld(q), *name = spelling_shown(q->name),
+         *list = NULL;
+
+    if (names != NULL) {
+        list = mem_printf("%s (%s)", name, names);
+    } else if (q->obstacle == OBSTACLE_HIDDEN && q->needs_consent) {
+        list = mem_strdup(name);
+    }
     free(name);
     free(names);
-    selection_clear(&own);
     return list;
 }
 
 static char *why_hidden(const struct rule_request *q)
 {
-    char *names = local_copies_list_hidden(q);
-    char *why = mem_printf(_("hidden files need --hidden: %s"),
-                           names != NULL ? names : q->name);
+    char *names = list_withheld(q);
+    char *why = names != NULL
+                    ? mem_printf(_("hidden files need --hidden: %s"), names)
+                    : mem_strdup(_("it has hidden names; allow them when you "
+                                   "follow (--hidden)"));
 
     free(names);
     return why;
