@@ -339,7 +339,8 @@ void model_check_reply(const struct core *c, enum command_kind kind,
     check_no_false_edits(top);
     if (e->code == 0 && is_alone && r->is_whole && !world->has_edited &&
         places_know_past() && strstr(text, "except") == NULL) {
-        if (!place_has_except(top, r->version, false, places_unselected())) {
+        if (!place_has_except(top, r->version, false,
+                              places_unselected() | delivery_hidden_paths())) {
             sim_fail("revert succeeds, but %s is not that version", top);
         }
         world->successes++;

@@ -72,6 +72,7 @@ def stands_in(lab: Lab, anna: Client, bob: Client) -> None:
     publish(lab, anna, bob, 'a.mkv')
     get_twice(lab, bob, 'main', 'backup')
     os.rename(lab.path('main', 'films'), lab.path('moved'))
+    bob.ask('info club films')  # it looks at the path
     wait_away(bob, 'films')
     bob.do('unshare club films')
     wait_seeders(anna, 1)
