@@ -234,6 +234,8 @@ static void add_stall(struct rows *list, enum rule_entry home,
     const struct follow_rule *r = s->first->rule;
     const enum rule_entry entry = follow_obstacle_entry(s->obstacle);
     const size_t n = list->count;
+    char *hidden =
+        entry == RULE_ENTRY_HIDDEN ? follow_listing_explain_hidden(r) : NULL;
 
     add_entry(r,
               (struct status_entry){
@@ -242,9 +244,7 @@ static void add_stall(struct rows *list, enum rule_entry home,
                   .is_problem = s->weight >= WEIGHT_OVERDUE_WITHOUT_CAUSE,
                   .cause = obstacle_entry_type(home)->cause,
                   .count = s->count,
-                  .message = entry == RULE_ENTRY_HIDDEN
-                                 ? follow_listing_explain_hidden(r)
-                                 : describe(s),
+                  .message = hidden != NULL ? hidden : describe(s),
                   .command = advise(s)},
               list);
     if (list->count == n) {
