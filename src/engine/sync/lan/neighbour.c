@@ -232,14 +232,24 @@ bool neighbour_describe(struct core *c, const struct index_row *row,
            out->listing.signature[0] != '\0';
 }
 
+/* The list usually has the path, which spares reading the manifest. */
 char *neighbour_served_path(struct core *c, const struct index_row *row)
 {
-    struct manifest *m =
-        !row->is_directory && catalog_paths_may_be_served(row->name)
-            ? transfer_read_manifest(c, row)
-            : NULL;
-    char *path = m != NULL ? manifest_listed_path(m->info, m->info_size) : NULL;
+    const struct catalog *k = filelist_loaded(c->files, row->group);
+    const struct catalog_file *f;
+    char hex[CARD_HASH_SIZE], *path;
+    struct manifest *m;
 
+    if (row->is_directory || !catalog_paths_may_be_served(row->name)) {
+        return NULL;
+    }
+    hex_encode(row->hash, MANIFEST_HASH, hex);
+    f = k != NULL ? catalog_get(k, hex) : NULL;
+    if (f != NULL && f->path != NULL) {
+        return mem_strdup(f->path);
+    }
+    m = transfer_read_manifest(c, row);
+    path = m != NULL ? manifest_listed_path(m->info, m->info_size) : NULL;
     manifest_free(m);
     return path;
 }
