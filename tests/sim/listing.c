@@ -130,6 +130,12 @@ static bool expects_nobody(void *arg, const struct group *g, bool has_stored)
     return finds_nobody(arg, g);
 }
 
+static bool offers_nothing(void *arg, const struct group *g, const char *hash)
+{
+    (void)hash;
+    return finds_nobody(arg, g);
+}
+
 /* As engine_hooks.c does it. */
 static void on_files(struct core *c)
 {
@@ -146,7 +152,8 @@ void listing_open(struct core *c)
         .seek_early = call_members,
         .knows_any = knows_any,
         .expects_any = expects_nobody,
-        .has_any = finds_nobody};
+        .has_any = finds_nobody,
+        .offers = offers_nothing};
 
     c->files = filelist_new(c);
     c->on_files = on_files;

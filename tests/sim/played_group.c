@@ -646,4 +646,7 @@ LIST_VALUE(bool, filelist_must_wait, (struct filelist * f, const char *group),
            (f, group), false)
 LIST_VALUE(bool, filelist_has_neighbours,
            (struct filelist * f, const char *group), (f, group), false)
+LIST_VALUE(bool, filelist_has_offer,
+           (struct filelist * f, const char *group, const char *hash),
+           (f, group, hash), false)
 /* NOLINTEND(misc-unused-parameters,bugprone-macro-parentheses) */

@@ -36,6 +36,8 @@ struct groupfiles_neighbours {
     bool (*expects_any)(void *arg, const struct group *g, bool has_stored);
     /* Whether the tracker has failed and a neighbour is connected. */
     bool (*has_any)(void *arg, const struct group *g);
+    /* Whether a neighbour offers this version, or a part of it. */
+    bool (*offers)(void *arg, const struct group *g, const char *hash);
     /* Call catalog_put_offer() for all files of the neighbours and this
      * computer. */
     void (*list)(void *arg, const struct group *g, struct catalog *k);

@@ -429,6 +429,21 @@ static bool has_any(void *arg, const struct group *g)
            has_failed(s, group_pin(g));
 }
 
+static bool offers(void *lan, const struct group *g, const char *hash)
+{
+    const struct lan *l = lan;
+    const struct trackerless_conn *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k->neighbour != NULL && neighbour_is_in(k->neighbour, g) &&
+            neighbour_has(k->neighbour, hash)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Hubs count holders that we count too, but never us. */
 static void list(void *arg, const struct group *g, struct catalog *files)
 {
@@ -561,6 +576,7 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
     static const struct groupfiles_neighbours ops = {
         .seek = seek,
         .seek_early = seek_early,
+        .offers = offers,
         .knows_any = addressbook_has_any,
         .expects_any = expects_any,
         .has_any = has_any,

@@ -217,15 +217,3 @@ json_t *trackerless_copy_list(const struct lan *l, const struct group *g,
     json_decref(by_id);
     return copies;
 }
-
-bool trackerless_copy_is_offered(const struct lan *l, const struct group *g,
-                                 const char *hash)
-{
-    const struct trackerless_conn *k =
-        l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
-
-    while (k != NULL && !(is_in(k, g) && neighbour_has(k->neighbour, hash))) {
-        k = TAILQ_NEXT(k, link);
-    }
-    return k != NULL;
-}

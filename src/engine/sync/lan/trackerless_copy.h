@@ -12,7 +12,6 @@
 #define P2P_ENGINE_TRACKERLESS_COPY_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 struct core;
 struct group;
@@ -41,10 +40,6 @@ void trackerless_copy_confirm(const struct lan *l, json_t *question);
  * format of the tracker's copy.list. */
 json_t *trackerless_copy_list(const struct lan *l, const struct group *g,
                               const char *hash);
-
-/* Whether another computer offers the version, or a part of it. */
-bool trackerless_copy_is_offered(const struct lan *l, const struct group *g,
-                                 const char *hash);
 
 /* Handle a "copy.*" notification from `k`. */
 void trackerless_copy_hear(struct trackerless_conn *k, const char *method,

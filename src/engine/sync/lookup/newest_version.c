@@ -7,9 +7,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/sync/lan/trackerless_copy.h"
 #include "engine/sync/transfer/filelist.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -28,7 +26,7 @@ bool newest_version_is_offered(struct core *c, const char *group,
     const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
 
     return f != NULL && !catalog_file_is_older(f) &&
-           trackerless_copy_is_offered(c->lan, group_find(c, group), hash);
+           filelist_has_offer(c->files, group, hash);
 }
 
 char *newest_version_describe_doubt(struct core *c, const char *group,

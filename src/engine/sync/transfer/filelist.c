@@ -560,6 +560,13 @@ bool filelist_has_neighbours(struct filelist *f, const char *group)
     return groupfiles_has_neighbours(files_of(f, group));
 }
 
+bool filelist_has_offer(struct filelist *f, const char *group, const char *hash)
+{
+    const struct group *g = groupfiles_away(files_of(f, group));
+
+    return g != NULL && f->lan.ops->offers(f->lan.arg, g, hash);
+}
+
 bool filelist_seek(struct filelist *f, const char *group, int code)
 {
     return groupfiles_seek(files_of(f, group), code);

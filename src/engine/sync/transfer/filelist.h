@@ -143,6 +143,10 @@ void filelist_set_neighbours(struct filelist *f,
 /* Is the tracker away, with neighbours there? Then nobody waits for it. */
 bool filelist_has_neighbours(struct filelist *f, const char *group);
 
+/* Whether a neighbour offers this version, or a part of it. */
+bool filelist_has_offer(struct filelist *f, const char *group,
+                        const char *hash);
+
 /* The tracker failed with `code`; true when neighbours are looked for. */
 bool filelist_seek(struct filelist *f, const char *group, int code);
 
