@@ -71,7 +71,8 @@ def office(bob: Member) -> None:
     bob.router.run('nft', '-f', '-', input=OFFICE)
     restart(bob)
     with within(3, 'with tracker and members silent, a download of a file that is here'):
-        bob.do('download_file lab late.bin')
+        check('may be outdated' in bob.refused('download_file lab late.bin', 'no_tracker'),
+              'nobody confirms its version')
     restart(bob)
     said = bob.refused('create_group other', 'no_tracker')
     print('the first command in an office: ' + said)

@@ -36,9 +36,9 @@ char *newest_version_describe_doubt(struct core *c, const char *group,
                               ? _(err_text(P2P_ENOMAJORITY))
                               : route_absence(c, group);
     char *shown = spelling_shown(name);
-    char *text = mem_printf(_("%s may be outdated: no reachable "
-                              "member has this version, and %s"),
-                            shown, absence);
+    char *text = mem_printf(
+        _("%s may be outdated, since nobody could confirm its version: %s"),
+        shown, absence);
 
     free(shown);
     return text;
