@@ -42,3 +42,17 @@ expect home/album has only a
 $ follow family album --once --into home --only a
 $ follow family album --once --into home --hidden
 expect home/album is v0
+
+# The row still lacked the hidden file while its download had all selected.
+story consent-comes-while-an-update-opens
+setup months schedules=24
+publish add a b
+$ follow family album --into home
+publish add .git/c
+$ get album other/ &
+run up to 30 steps within 30s
+$ follow family album --into home --hidden &
+run up to 30 steps within 30s
+$ look family album a &
+rest
+expect home/album is v1

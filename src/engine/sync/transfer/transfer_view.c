@@ -340,8 +340,10 @@ bool transfer_has_words(const struct transfer *t)
 
 bool transfer_is_partial(const struct transfer *t)
 {
-    return t->row->lacks_hidden ||
-           (t->record->chosen != NULL && !bitfield_is_full(t->record->chosen));
+    const struct bitfield *chosen = t->record->chosen;
+
+    return chosen != NULL &&
+           (t->row->lacks_hidden || !bitfield_is_full(chosen));
 }
 
 bool transfer_was_complete(const struct transfer *t)
