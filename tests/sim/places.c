@@ -607,6 +607,19 @@ static bool is_unpublished_addition(int content)
     return is && (world->has_unpublished_additions || world->open_takes > 0);
 }
 
+/* A file that has moved to a hidden name stays. If its old name is needed, it
+ * is renamed like any kept file. */
+static bool is_kept_for_hidden(const char *path)
+{
+    const int content = places_read_content(path);
+    bool was_hidden = false;
+
+    for (unsigned v = 0; v < world->version_count; v++) {
+        was_hidden |= world->versions[v].contents[SIM_HIDDEN_PATH] == content;
+    }
+    return world->has_hidden && was_hidden && strstr(path, " (kept ") != NULL;
+}
+
 static char *older_file; /* the first by name, in any order of the walk */
 
 static int note_older_file(const char *path, const struct stat *status,
@@ -617,6 +630,7 @@ static int note_older_file(const char *path, const struct stat *status,
         !is_of_newest(path, strchr(path + strlen(world->root) + 1, '/')) &&
         is_published(places_read_content(path)) &&
         !is_unpublished_addition(places_read_content(path)) &&
+        !is_kept_for_hidden(path) &&
         (older_file == NULL || strcmp(path, older_file) < 0)) {
         mem_set_string(&older_file, path);
     }
