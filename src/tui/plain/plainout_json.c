@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* plain_json: a command's answer as one line of JSON, as p2ptui-json(5)
+/* plainout_json: a command's answer as one line of JSON, as p2ptui-json(5)
  * describes it. Declared in plainout.h. */
 #include "config.h"
 
