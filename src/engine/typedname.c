@@ -11,6 +11,7 @@
 #include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -151,6 +152,20 @@ static void open_item(struct typedname *n, bool opens)
     transfer_when_open(n->task.core, row, on_open, n);
 }
 
+/* `resume` does not need the main copy's files to seed a secondary copy. */
+static bool needs_files(const struct typedname *n)
+{
+    struct core *c = n->task.core;
+    const struct command *command = n->task.command;
+    struct index_row *row;
+
+    if (command->kind == COMMAND_RESUME &&
+        transfer_row_of_command(c, command, &row, &(struct err){0}) == 0) {
+        return !local_copies_has_stand_in(c, row);
+    }
+    return (n->traits & TRAIT_NEEDS_FILES) != 0;
+}
+
 static void on_looked(void *arg, enum path_verdict state, const char *why)
 {
     struct typedname *n = arg;
@@ -160,7 +175,7 @@ static void on_looked(void *arg, enum path_verdict state, const char *why)
     if (!task_resume(&n->task, 0, NULL)) {
         return;
     }
-    if (why != NULL && (n->traits & TRAIT_NEEDS_FILES) != 0 &&
+    if (why != NULL && needs_files(n) &&
         (state == PATH_DISK_ABSENT ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
         task_end(&n->task, P2P_EIO, why);

@@ -346,6 +346,11 @@ void local_copies_retire(struct core *c, const uint8_t hash[32], const char *by,
 void local_copies_pause_copy(struct transfer *t, uint64_t request);
 void local_copies_resume_copy(struct transfer *t, uint64_t request);
 
+/* Whether `row` is missing, and a secondary copy can be seeded in its place.
+ * The main copy holds the paused state of the whole item, so it can then still
+ * be paused and resumed. */
+bool local_copies_has_stand_in(struct core *c, const struct index_row *row);
+
 /* Set whether the copy is a file of a served directory, and whether it runs. */
 void local_copies_set_served(struct index_row *row, bool is_served);
 void local_copies_set_running(struct core *c, struct index_row *row,

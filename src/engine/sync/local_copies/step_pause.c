@@ -74,37 +74,43 @@ static void apply_to_item(const struct transfer *t, bool is_running)
     }
 }
 
-/* The main copy holds the paused state of the whole item. So it can be paused
- * and resumed while it is unavailable, if a secondary copy stands in. */
-static bool has_stand_in(const struct transfer *t)
+bool local_copies_has_stand_in(struct core *c, const struct index_row *row)
 {
-    return transfer_is_lost(t) && !transfer_is_going(t) &&
-           transfer_row_backup(transfer_core(t), transfer_row(t)) != NULL;
+    return row->is_away && !transfer_is_going(row->transfer) &&
+           transfer_row_backup(c, row) != NULL;
 }
 
-void local_copies_pause_copy(struct transfer *t, uint64_t request)
+static void set_missing_paused(struct transfer *t, bool is_paused,
+                               uint64_t request)
 {
     struct core *c = transfer_core(t);
     struct index_row *row = index_find(c->index, &transfer_row(t)->key);
 
-    apply_to_item(t, false);
-    if (!has_stand_in(t)) {
-        transfer_pause(t, request);
-        return;
-    }
     row->is_retired = false;
-    row->is_paused = true;
+    row->is_paused = is_paused;
     (void)item_save_wish(profile_db(c->profile), row);
     index_changed(c->index, row);
     transfer_reply_row(t, request);
 }
 
+void local_copies_pause_copy(struct transfer *t, uint64_t request)
+{
+    apply_to_item(t, false);
+    if (local_copies_has_stand_in(transfer_core(t), transfer_row(t))) {
+        set_missing_paused(t, true, request);
+    } else {
+        transfer_pause(t, request);
+    }
+}
+
 void local_copies_resume_copy(struct transfer *t, uint64_t request)
 {
+    const struct index_row *row = transfer_row(t);
+
     apply_to_item(t, true);
-    if (has_stand_in(t) && transfer_row(t)->wish == INDEX_THIS_VERSION) {
-        transfer_resume(t, 0);
-        transfer_reply_row(t, request);
+    if (local_copies_has_stand_in(transfer_core(t), row) &&
+        row->wish == INDEX_THIS_VERSION) {
+        set_missing_paused(t, false, request);
     } else {
         transfer_resume(t, request);
     }
