@@ -27,7 +27,7 @@ FLAGS = set('''new here partial sequential shares_additions can_take
     directory origin original main seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
     damaged_history update followed watched local decayed updated home
-    problem recoverable udp keep paused'''.split())
+    problem recoverable udp keep paused disk_changed'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back', 'argv'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
