@@ -60,7 +60,10 @@ def asks_for_all(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('get club album %s/ --only 2019' % part)
     check('leaves out 2 files' in bob.refused('follow club --once --into ' + part, 'io'),
           '--once --into fails for a copy with another selection')
-    bob.do('get club album %s/ --only 2019/1.jpg' % look)
+    publish(lab, anna, bob, {'draft.jpg': 14})
+    bob.do('get club album %s/ --only 2019/1.jpg --only draft.jpg' % look)
+    os.remove(lab.path('source', 'album', 'draft.jpg'))
+    publish(lab, anna, bob, {})
     bob.do('follow club --once --into ' + look)
     check(tree(look) == tree(lab.path('source')), 'it completes a copy of single files')
     os.remove(look + '/album/2020/2.jpg')

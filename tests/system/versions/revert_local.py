@@ -221,7 +221,7 @@ def selection(lab: Lab, anna: Client, bob: Client) -> None:
     good = tree(bob.home + '/album')
     rename(album, range(10))
     anna.do('upload_file %s club' % album)
-    bob.do('follow club --once --into ' + bob.home)
+    bob.do('follow club --once --only 11.jpg --into ' + bob.home)
     said = shell(bob, 'p2ptui ' + wait_problem(bob, 'mass_change')['command']).stderr
     check(tree(bob.home + '/album') == good, 'a selection is as it was')
     check('as far as' in said, 'which files it had is not known for certain: ' + said)

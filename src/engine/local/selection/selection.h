@@ -154,7 +154,7 @@ bool selection_is_filter(const struct file_selection *s);
 bool selection_has_marks(const struct file_selection *s);
 
 /* Whether `s` has --only words, and each is the path of a file of `m`: no
- * pattern and no directory. */
+ * pattern and no directory. A path that `m` has lost does not count. */
 bool selection_names_only_files(const struct file_selection *s,
                                 const struct manifest *m);
 

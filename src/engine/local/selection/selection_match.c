@@ -523,6 +523,7 @@ bool selection_names_only_files(const struct file_selection *s,
                                 const struct manifest *m)
 {
     struct path_lookup lookup = {.m = m};
+    struct file_selection *others = NULL, **end = &others;
     bool names_files = selection_has(s, SELECT_GET, NULL) ||
                        selection_has(s, SELECT_ONLY, NULL);
 
@@ -530,10 +531,16 @@ bool selection_names_only_files(const struct file_selection *s,
         if (selection_is_only(s)) {
             char *path = file_of(&lookup, s->text, &(size_t){0});
 
-            names_files = path != NULL && !choice_has_wildcard(s->text);
+            names_files = !choice_has_wildcard(s->text);
+            if (path == NULL) {
+                end = selection_push(end, SELECT_GET, s->text);
+            }
             free(path);
         }
     }
+    names_files =
+        names_files && (others == NULL || selection_is_void(others, m));
+    selection_clear(&others);
     return names_files;
 }
 
