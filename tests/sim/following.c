@@ -131,14 +131,18 @@ static bool is_any_visible(void)
 static bool check_rule(const struct follow_rule *rule)
 {
     const struct row_status *found = NULL;
+    bool has_other_cause = false;
 
-    for (size_t i = 0; i < last.count && found == NULL; i++) {
+    for (size_t i = 0; i < last.count; i++) {
         if (is_of_item(&last.status[i]) && explains_lag(last.status[i].kind)) {
-            found = &last.status[i];
+            found = found != NULL ? found : &last.status[i];
+            has_other_cause |= !text_equal(last.status[i].cause, "hidden");
         }
     }
-    if (found != NULL && text_equal(found->cause, "hidden") &&
-        is_any_visible() && !is_at_newest(rule, delivery_hidden_paths())) {
+    if (found != NULL && !has_other_cause && is_any_visible() &&
+        !is_at_newest(rule, delivery_hidden_paths())) {
+        sim_trace_rows();
+        trace_entries(&last);
         sim_fail("consent: a hidden file keeps other files from arriving");
     }
     if (is_at_newest(rule, 0)) {
