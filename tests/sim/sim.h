@@ -167,7 +167,8 @@ struct world {
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
 
     /* The past, as far as the manual lets it change a result. */
-    bool has_removed; /* `remove` was sent, and no `get` has undone it */
+    bool has_removed;   /* `remove` was sent, and no `get` has undone it */
+    bool has_forgotten; /* likewise `forget` */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
     bool has_rule; /* a plain `follow` has succeeded */

@@ -159,9 +159,11 @@ static void check_success(const struct request *r, const char *top)
         world->has_edited || (world->has_removed && !world->is_folder);
     const bool may_lack =
         places_keep_deletions() || (r->is_once && has_deleted);
+    const bool stays_away = r->is_once && world->is_folder &&
+                            (world->has_removed || world->has_forgotten);
     unsigned version = r->version;
 
-    if (r->disturbances != world->disturbances) {
+    if (r->disturbances != world->disturbances || stays_away) {
         return;
     }
     while (!place_has_except(top, version, may_lack, places_unselected())) {
@@ -178,7 +180,7 @@ static void note_restored(const struct request *r, const char *top)
     char *home = place_top(0);
 
     if (r->disturbances == world->disturbances && strcmp(top, home) == 0) {
-        world->has_removed = false;
+        world->has_removed = world->has_forgotten = false;
     }
     free(home);
 }
@@ -305,6 +307,7 @@ unsigned sim_send(struct command command)
                                               : 0};
     unanswered++;
     world->has_removed |= command.kind == COMMAND_REMOVE;
+    world->has_forgotten |= command.kind == COMMAND_FORGET;
     world->open_removals += command.kind == COMMAND_REMOVE;
     world->open_undos += command.kind == COMMAND_UNDO;
     world->open_takes += command.kind == COMMAND_TAKE_ADDED;
