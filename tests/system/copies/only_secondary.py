@@ -35,12 +35,13 @@ def seeded(lab: Lab, anna: Client, bob: Client) -> None:
     publish(lab, anna, bob, 'a.mkv')
     get_twice(lab, bob, 'main', 'backup', 'spare')
     check('still_seeded' in bob.ask('forget club films')['warnings'], 'forget says so')
+    advice = wait_for(lambda: bob.log().partition('To stop that: ')[2], 'advice').split('\n')[0]
     bob.stop()
     bob.start()
     anna.do('wait club films --copies 2')
     wait_for(lambda: not [path for path in open_files(bob) if '/films' in path],
              'the disk to be free for unmounting')
-    bob.do('unshare club films')
+    bob.do(advice)
     wait_seeders(anna, 1)
     bob.do('resume club films')
     wait_seeders(anna, 2)

@@ -43,6 +43,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
+#include "msgq/status.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -660,12 +661,13 @@ void itemcmd_warn_of_backup(struct core *c, const struct index_row *row,
                                          : NULL;
 
     if (backup != NULL && backup->serial >= row->serial) {
-        char *text =
-            mem_printf(_("%s/%s is still seeded; 'unshare' stops that."),
-                       backup->directory, backup->file_name);
+        char *stop = status_command("unshare", row->group, row->name, NULL);
+        char *text = mem_printf(_("%s/%s is still seeded. To stop that: %s"),
+                                backup->directory, backup->file_name, stop);
 
         task_warn_on_success(c, request, "still_seeded", row->group, text);
         free(text);
+        free(stop);
     }
 }
 
