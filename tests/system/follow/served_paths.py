@@ -218,6 +218,14 @@ def other_case(lab: Lab, anna: Client, bob: Client) -> None:
           'a path is not respelled after a copy')
 
 
+def daily_file(lab: Lab, anna: Client, bob: Client) -> None:
+    files, into = serve(lab, anna, bob, ['mon/r.csv', 'tue/r.csv', 'wed/r.csv']), lab.path('into')
+    for day in 'mon', 'tue', 'wed':
+        bob.do('get club %s/r.csv %s/' % (day, into))
+        check(tree(into) == {'r.csv': files[day + '/r.csv']}, 'a deleted file frees its name')
+        os.remove(into + '/r.csv')
+
+
 def commands(lab: Lab, anna: Client, bob: Client) -> None:
     serve(lab, anna, bob, ['raw/2026/a.csv', 'raw/2026/b.csv', 'raw/notes', 'lone/x', 'club/y'])
     user = Shell(lab, 'bob')
@@ -254,4 +262,5 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(every_path, directories, rivals, chosen_names, taken_name,
-                      inherited_name, withdrawn_meanwhile, typed_words, other_case, commands))
+                      inherited_name, withdrawn_meanwhile, typed_words, other_case, daily_file,
+                      commands))

@@ -16,6 +16,7 @@
 #include "engine/sync/get/servedpath.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "engine/sync/path_check/path_directory.h"
+#include "engine/sync/path_check/path_look.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -149,6 +150,39 @@ static void place(struct core *c, const struct command *command,
 
 /* ---- A served path ------------------------------------------------------ */
 
+static void on_namesake_seen(void *task, enum path_verdict verdict,
+                             const char *why)
+{
+    struct task *t = task;
+
+    (void)verdict;
+    (void)why;
+    if (task_resume(t, 0, NULL)) {
+        place(t->core, t->command, NULL, t->command->as);
+        task_free(t);
+    }
+}
+
+/* The user may have deleted the copy that had the file's own name. */
+static void place_served_file(struct task *t)
+{
+    struct copy_request w;
+    char *directory = read_wish(t->core, t->command, &w);
+    struct index_row *row =
+        t->command->as != NULL
+            ? index_at_copy(t->core->index, directory, t->command->as, NULL)
+            : NULL;
+
+    selection_clear(&w.filter);
+    free(directory);
+    if (row != NULL) {
+        path_look(t->core, row, on_namesake_seen, t);
+    } else {
+        place(t->core, t->command, NULL, t->command->as);
+        task_free(t);
+    }
+}
+
 /* A typed prefix takes the files of all members, wherever they have to go. */
 static void on_resolved(struct task *t, const struct served_directory *d)
 {
@@ -157,10 +191,10 @@ static void on_resolved(struct task *t, const struct served_directory *d)
 
         follow_command_get_directory(t->core, t->command, d->prefix,
                                      is_prefix ? NULL : d->path);
+        task_free(t);
     } else {
-        place(t->core, t->command, NULL, t->command->as);
+        place_served_file(t);
     }
-    task_free(t);
 }
 
 static void resolve_path(struct core *c, const struct command *command)
