@@ -530,7 +530,7 @@ static bool create(struct guide_talk *t, char **group)
     return t->last->code == 0;
 }
 
-/* What the friend runs after joining. */
+/* The command that an invitation tells the new member to run after joining. */
 static char *next_command(const struct guide_talk *t, const char *group)
 {
     const struct friendline engine = {t->guide->call, t->guide->arg};

@@ -653,7 +653,7 @@ static int take_data(struct websource_turn *n, void *data, size_t size)
     return (int)size;
 }
 
-/* Who reads a whole file goes on with the next one below `path`. */
+/* A request for a whole small file is usually followed by one for the next. */
 static bool begins_batch(const struct websource *s)
 {
     const struct websource_turn *n = &s->turn;

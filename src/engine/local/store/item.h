@@ -78,7 +78,7 @@ void item_save_row(struct profiledb *db, const struct index_row *row);
 /* Only what the row wishes. False when it is not stored. */
 bool item_save_wish(struct profiledb *db, const struct index_row *row);
 
-/* Whether the stored row has the wish INDEX_NOT_WANTED, which no record has. */
+/* Whether the stored row is marked INDEX_NOT_WANTED. Records lack that mark. */
 bool item_is_unwanted(struct profiledb *db, struct index_key key);
 
 /* In place of a damaged one. */

@@ -423,8 +423,9 @@ static struct map *list_released(const struct planner *p)
     return paths;
 }
 
-/* An outdated stray file is a leftover only while a word is lost, or its new
- * name is hidden. Then it is replaced or removed like the other strays. */
+/* A file that the author has changed stays outdated while its --only pattern
+ * matches nothing, or its new name is hidden. Once neither holds, the update
+ * replaces or removes it. */
 static void hold_outdated(struct planner *p)
 {
     const struct item_record *old = p->t->old;
