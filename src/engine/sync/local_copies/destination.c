@@ -70,7 +70,7 @@ static void look_done(void *arg)
     struct destination *t = l->target;
 
     if (t->mount.code != l->mount.code) {
-        timer_start(t->all->on_changed, 0);
+        t->all->on_changed(t->all->core);
     }
     t->is_looking = false;
     t->looked_ms = l->begun_ms;

@@ -13,8 +13,8 @@
 struct destinations {
     struct core *core;
     struct map *by_directory;
-    struct item_queues *items; /* woken after each check */
-    struct timer *on_changed;  /* fires when a check changes `mount.code` */
+    struct item_queues *items;          /* woken after each check */
+    void (*on_changed)(struct core *c); /* a check has changed `mount.code` */
 };
 
 struct destination {

@@ -6,6 +6,7 @@
 #include "engine/sync/local_copies/item_queue.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_run.h"
+#include "engine/sync/local_copies/schedule.h"
 #include "engine/sync/local_copies/step_active.h"
 #include "net/loop.h"
 
@@ -44,7 +45,6 @@ static void run_item(struct local_copies *all, struct item_queue *queue)
     for (size_t left = count_due_requests(queue);
          left > 0 && (o = take_due(queue)) != NULL; left--) {
         request_run_continue(o);
-        timer_start(all->soon, 0); /* it may have left its window */
     }
 }
 
@@ -64,4 +64,5 @@ void item_loop_run(void *copies)
         run_item(all, queue);
         item_queue_end_run(queue);
     }
+    schedule_fill(all);
 }

@@ -136,6 +136,11 @@ void item_queue_schedule(struct item_queues *all, const char *name,
     make_due(find_or_add(all, name), delay_ms);
 }
 
+void item_queues_run_soon(struct item_queues *all)
+{
+    timer_start(all->timer, 0);
+}
+
 struct item_queue *item_queue_begin_run(struct item_queues *all)
 {
     struct item_queue *queue = TAILQ_FIRST(&all->due);

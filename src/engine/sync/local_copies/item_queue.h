@@ -62,6 +62,9 @@ void item_queue_wake(struct item_queues *all, const char *name,
 void item_queue_schedule(struct item_queues *all, const char *name,
                          int64_t delay_ms);
 
+/* Have item_loop.c run, even if no item is due. It also fills the windows. */
+void item_queues_run_soon(struct item_queues *all);
+
 /* A run of the first due queue. The queue is not freed before its end. */
 struct item_queue *item_queue_begin_run(struct item_queues *all);
 void item_queue_end_run(struct item_queue *queue);

@@ -153,13 +153,13 @@ void local_copies_open(struct core *c)
     all->stalled = map_new();
     /* Leave room for ranks on both sides. */
     all->first_rank = all->last_rank = UINT32_MAX / 2;
-    all->soon = timer_new(c->loop, schedule_on_soon, all);
     all->tick = timer_new(c->loop, schedule_on_tick, all);
-    all->retry = timer_new(c->loop, schedule_on_retry, all);
+    all->review_ms = INT64_MAX;
     all->turn = timer_new(c->loop, step_active_end_turns, all);
     all->locks = step_lock_new_table(c);
     item_queues_open(&all->items, timer_new(c->loop, item_loop_run, all));
-    all->targets = (struct destinations){c, map_new(), &all->items, all->retry};
+    all->targets =
+        (struct destinations){c, map_new(), &all->items, schedule_review};
     c->local_copies = all;
     c->on_listed = on_listed;
     c->fill_update = local_copies_fill_update;
@@ -175,7 +175,7 @@ void local_copies_load(struct core *c, unsigned check_days)
     step_duplicate_join_all(c); /* before the first command */
     (void)path_monitor_open(c, check_days, &path_events);
     request_store_load(c->local_copies);
-    timer_start(c->local_copies->soon, 0);
+    item_queues_run_soon(&c->local_copies->items);
 }
 
 void local_copies_stop(struct core *c)
@@ -215,9 +215,7 @@ void local_copies_close(struct core *c)
     map_free(all->targets.by_directory, NULL);
     map_free(all->authors, free);
     map_free(all->stalled, free);
-    timer_free(all->soon);
     timer_free(all->tick);
-    timer_free(all->retry);
     timer_free(all->turn);
     close_tally(&all->done);
     close_tally(&all->failed);

@@ -41,7 +41,7 @@ struct open_request *request_attempt_resume(struct request_attempt *a)
     if (o == NULL) {
         request_queue_free_attempt(a);
     } else {
-        timer_start(o->all->soon, 0);
+        item_queues_run_soon(&o->all->items);
     }
     return o;
 }
@@ -152,7 +152,7 @@ void request_attempt_give_up(struct open_request *o)
     int code = o->attempt->err.code;
     bool has_group = request_attempt_has_group(o);
 
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
     if (o->request == 0 && o->is_stored && !has_group) {
         request_attempt_defer(o, OBSTACLE_LOGGED_OUT);
     } else if (has_group && (request_attempt_is_tracker_away(code) ||
@@ -226,7 +226,7 @@ void request_attempt_begin(struct open_request *o)
     o->attempt->words = mem_strdup(o->name);
     request_attempt_own(o);
     request_store_inherit_place(o);
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
 }
 
 bool request_attempt_takes_next(const struct open_request *o)

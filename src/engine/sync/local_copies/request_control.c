@@ -98,7 +98,7 @@ static void resume_pending(struct open_request *o,
     (void)command;
     if (o->list == REQUESTS_ASIDE) {
         request_store_set_paused(o, false);
-        timer_start(o->all->soon, 0);
+        item_queues_run_soon(&o->all->items);
     }
 }
 

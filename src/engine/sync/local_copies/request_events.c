@@ -12,6 +12,7 @@
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_store.h"
+#include "engine/sync/local_copies/schedule.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "msgq/event.h"
 #include "net/loop.h"
@@ -43,9 +44,7 @@ void local_copies_retry(struct core *c)
            NULL) {
         t->looked_ms = -1;
     }
-    if (!TAILQ_EMPTY(&all->lists[REQUESTS_HELD])) {
-        timer_start(all->retry, 0);
-    }
+    schedule_review(c);
 }
 
 static void end(struct open_request *o, int code, const char *why)

@@ -208,7 +208,7 @@ void request_queue_tally(struct open_request *o, int code, const char *why)
         mem_set_string(&y->name, o->name);
         mem_set_string(&y->why, why);
     }
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
 }
 
 struct open_request *request_queue_of(const struct index_row *row)

@@ -176,9 +176,11 @@ struct local_copies {
     struct map *authors; /* `by` -> struct author_window */
     struct map *stalled; /* `by` -> size_t, the number of stalled transfers */
     uint32_t first_rank, last_rank;
-    struct timer *soon, *tick, *retry; /* of schedule.c */
-    struct timer *turn;                /* of step_active.c */
-    struct request_tally {             /* results that await their notice */
+    struct timer *tick;    /* of schedule.c */
+    int64_t tick_ms;       /* when that fires */
+    int64_t review_ms;     /* when the held downloads are next examined */
+    struct timer *turn;    /* of step_active.c */
+    struct request_tally { /* results that await their notice */
         unsigned count;
         char *group, *name, *why; /* of the first result */
     } done, failed;

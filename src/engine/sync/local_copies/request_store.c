@@ -220,7 +220,7 @@ static void replace_earlier(struct open_request *o)
     } else if (earlier->list == REQUESTS_ASIDE) {
         /* It has lost its row, so nobody could resume it. */
         request_queue_make_ready(earlier);
-        timer_start(o->all->soon, 0);
+        item_queues_run_soon(&o->all->items);
     }
 }
 
@@ -335,7 +335,7 @@ void request_store_note_copy(struct core *c, const struct index_row *copy)
             request_store_hide(o); /* it finds the copy when it runs */
             if (o->list == REQUESTS_ASIDE && o->request != 0) {
                 request_queue_make_ready(o); /* `resume` would need its row */
-                timer_start(o->all->soon, 0);
+                item_queues_run_soon(&o->all->items);
             }
             row = NULL;
         }

@@ -111,6 +111,6 @@ struct open_request *local_copies_enqueue(struct core *c,
     if (w->is_paused && o->is_stored) {
         request_store_set_paused(o, true);
     }
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
     return o;
 }

@@ -194,16 +194,12 @@ static void refresh(const struct open_request *o, struct map *asked)
     }
 }
 
-void schedule_on_retry(void *copies)
+static void review_held(struct local_copies *all)
 {
-    struct local_copies *all = copies;
     struct open_request *o, *next = TAILQ_FIRST(&all->lists[REQUESTS_HELD]);
-    struct map *asked;
+    struct map *asked = map_new();
 
-    if (all->core->is_stopping) {
-        return;
-    }
-    asked = map_new();
+    all->review_ms = INT64_MAX;
     look_at_running(all, loop_now_ms(all->core->loop));
     while ((o = next) != NULL) {
         enum obstacle cause = cause_of(o);
@@ -220,7 +216,16 @@ void schedule_on_retry(void *copies)
         refresh(o, asked);
     }
     map_free(asked, NULL);
-    timer_start(all->soon, 0);
+}
+
+void schedule_review(struct core *c)
+{
+    struct local_copies *all = c->local_copies;
+
+    if (all != NULL && !TAILQ_EMPTY(&all->lists[REQUESTS_HELD])) {
+        all->review_ms = loop_now_ms(c->loop);
+        item_queues_run_soon(&all->items);
+    }
 }
 
 /* ---- The window --------------------------------------------------------- */
@@ -382,26 +387,34 @@ static bool has_any(const struct local_copies *all, enum request_list list)
     return !TAILQ_EMPTY(&all->lists[list]);
 }
 
-static void start_timers(struct local_copies *all, size_t active)
+static void start_timer(struct local_copies *all, size_t active, int64_t now)
 {
-    if (!timer_is_running(all->tick) &&
-        (active > 0 || has_any(all, REQUESTS_STARTING) ||
-         all->done.count + all->failed.count > 0)) {
-        timer_start(all->tick, TICK_MS);
+    const bool is_busy = active > 0 || has_any(all, REQUESTS_STARTING) ||
+                         all->done.count + all->failed.count > 0;
+    int64_t next_ms;
+
+    if (all->review_ms == INT64_MAX && has_any(all, REQUESTS_HELD)) {
+        all->review_ms = now + RETRY_MS + (int64_t)all->stored / RETRY_PER_MS;
     }
-    if (!timer_is_running(all->retry) && has_any(all, REQUESTS_HELD)) {
-        timer_start(all->retry, RETRY_MS + all->stored / RETRY_PER_MS);
+    next_ms = is_busy ? now + TICK_MS : all->review_ms;
+    if (next_ms != INT64_MAX &&
+        (!timer_is_running(all->tick) || next_ms < all->tick_ms)) {
+        all->tick_ms = next_ms;
+        timer_start(all->tick, next_ms - now);
     }
 }
 
-void schedule_on_soon(void *copies)
+void schedule_fill(struct local_copies *all)
 {
-    struct local_copies *all = copies;
+    const int64_t now = loop_now_ms(all->core->loop);
     unsigned at_once = limits_at_once(all->core->limits);
     size_t active[REQUEST_WINDOWS];
 
     if (all->core->is_stopping) {
         return;
+    }
+    if (all->review_ms <= now) {
+        review_held(all);
     }
     count_active(all, active);
     fill_small(all, active[REQUESTS_SMALL]);
@@ -409,7 +422,7 @@ void schedule_on_soon(void *copies)
                at_once > 0 ? at_once + SCHEDULE_WINDOW_LARGE
                            : SCHEDULE_WINDOW_SMALL);
     inquiry_flush(all->core);
-    start_timers(all, active[REQUESTS_SMALL] + active[REQUESTS_LARGE]);
+    start_timer(all, active[REQUESTS_SMALL] + active[REQUESTS_LARGE], now);
 }
 
 /* ---- The tick ----------------------------------------------------------- */
@@ -513,5 +526,5 @@ void schedule_on_tick(void *copies)
          !has_any(all, REQUESTS_SMALL) && !has_any(all, REQUESTS_LARGE))) {
         schedule_tell(all);
     }
-    schedule_on_soon(all);
+    schedule_fill(all);
 }

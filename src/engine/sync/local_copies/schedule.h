@@ -8,6 +8,7 @@
 #ifndef P2P_ENGINE_SCHEDULE_H
 #define P2P_ENGINE_SCHEDULE_H
 
+struct core;
 struct local_copies;
 
 enum {
@@ -29,13 +30,16 @@ enum {
     SCHEDULE_STALLED_MAX = 512,
 };
 
-/* The callbacks of the timers in struct local_copies, which is their argument.
- * `soon` fills the windows. `tick` also wakes the requests that wait for it,
- * looks for stalls, resizes the authors' windows and posts notices. `retry`
- * re-examines the held downloads. */
-void schedule_on_soon(void *copies);
+/* Starts the ready downloads that fit into their windows. */
+void schedule_fill(struct local_copies *all);
+
+/* Has the held downloads examined again soon, instead of after their delay. */
+void schedule_review(struct core *c);
+
+/* The callback of the timer `tick`. While downloads run, it looks for stalls,
+ * resizes the authors' windows and posts notices. Otherwise it fires only when
+ * the held downloads are due. */
 void schedule_on_tick(void *copies);
-void schedule_on_retry(void *copies);
 
 /* Posts the summary notices for the results that request_queue_tally()
  * counted. */

@@ -171,7 +171,7 @@ enum step_end step_learn_manifest(const struct running_step *s)
         return STEP_DONE;
     }
     inquiry_add(c, &a->listing, on_manifest, request_attempt_await(o, true));
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
     return STEP_RETURNED;
 }
 

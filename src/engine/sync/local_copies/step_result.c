@@ -253,6 +253,6 @@ bool step_result_take(void *owner, const struct index_row *row, int code,
         request_queue_free(o); /* the next start checks whether it began */
         return false;
     }
-    timer_start(o->all->soon, 0);
+    item_queues_run_soon(&o->all->items);
     return take_step(o, row, code, why);
 }
