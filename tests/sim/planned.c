@@ -42,7 +42,7 @@ void wrap_transfer_download(struct core *c, struct index_row *row,
                             uint64_t request)
 {
     take_step(STEP_DOWNLOAD, (r->role == INDEX_MAIN) == last.is_main &&
-                                 r->claim == last.later_claim);
+                                 r->becomes_main == last.becomes_main);
     real_transfer_download(c, row, r, ask, request);
 }
 

@@ -132,6 +132,7 @@ static struct copy_facts describe(const struct model *m,
         .is_being_created = is_created,
         .is_checking = c->activity == CHECKING,
         .is_going = c->activity == GOING,
+        .is_missing = c->verdict == PATH_DELETED,
         .is_abandoned = c->is_abandoned && c->is_incomplete,
         .gives_way = c->gives_way,
         .has_verdict = r->looked == (int)path || is_created,
@@ -228,7 +229,6 @@ static void download(struct model *m, struct model_request *r,
 static void forget(struct model_request *r, struct model_copy *c, unsigned path)
 {
     REQUIRE(c->verdict != PATH_HERE || path == r->path);
-    r->progress.has_forgotten_main |= c->is_main;
     r->forgotten = (int)path;
     r->looked = -1;
     c->activity = GOING;
@@ -297,7 +297,7 @@ static void take_step(struct model *m, struct model_request *r)
     REQUIRE(++r->steps < STEPS_MAX);
     REQUIRE(facts.has_open_queries == (step.kind == STEP_QUERY_PATHS));
     taken[step.kind]++;
-    r->progress.claim = step.claim;
+    r->progress.role = step.role;
     r->has_ended = step.kind >= STEP_JOIN;
     if (step.kind >= STEP_DEMOTE && step.kind <= STEP_JOIN && !c->is_original) {
         REQUIRE(c->activity != LOCKED);
@@ -383,10 +383,7 @@ static void add_request(struct model *m, enum copy_target target, unsigned path)
                   .has_command = !is_of_rule,
                   .is_pinned = is_of_rule,
                   .names_file = is_of_rule && m->copies[path].version != 0},
-        .progress = {.is_listed = true,
-                     .claim = target == TARGET_EXACT_SECONDARY
-                                  ? ITEM_CLAIM_NONE
-                                  : ITEM_CLAIM_VACANT},
+        .progress.is_listed = true,
         .path = path,
         .looked = -1,
         .forgotten = -1};

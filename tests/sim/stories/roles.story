@@ -244,3 +244,20 @@ rest
 expect copy home/album is original
 expect copy home/album is unfinished
 $ follow family --into home --once => fails "2 files are not up to date"
+
+# The second must not take the role from the first, which would cancel that.
+story two-gets-take-over-from-a-missing-older-copy
+setup stick schedules=30
+publish add a b, add large d/x
+$ get album home/
+delete home/album
+publish add large d/x
+hold manifests
+$ get album other/ &first
+$ get album stick/ &second
+rest
+release manifests
+await first
+await second
+expect other/album is v1
+expect stick/album is v1

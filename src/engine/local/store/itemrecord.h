@@ -29,13 +29,6 @@ enum item_entry {
     ITEM_ENTER_WHOLE,
 };
 
-/* Whether a new download that begins as a further copy becomes the main one. */
-enum item_claim {
-    ITEM_CLAIM_NONE,
-    ITEM_CLAIM_VACANT, /* only if the main copy's path is missing */
-    ITEM_CLAIM_ALWAYS, /* the main copy becomes a further one */
-};
-
 struct item_record {
     uint8_t copy[INDEX_HASH]; /* its database key; see item_set_key() */
     char *group, *name;       /* as published */
@@ -62,8 +55,9 @@ struct item_record {
     bool is_shared;     /* a download that was shared again; also adopted */
     bool lacks_consent; /* as in struct index_row */
     enum item_mode mode;
-    enum item_entry entry; /* `entry` and `claim` are not stored */
-    enum item_claim claim;
+    enum item_entry entry; /* not stored */
+    /* A new secondary copy takes the main role once it is open. Not stored. */
+    bool becomes_main;
     struct bitfield *chosen; /* the wanted files; NULL: all; owned */
     uint32_t rank; /* in the download queue, lowest first; 0: none yet */
     /* The words of --only and --exclude (selection.h); owned. Until the

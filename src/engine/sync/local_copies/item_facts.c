@@ -33,6 +33,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_yield.h"
 #include "msgq/command.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -92,17 +93,16 @@ static struct request_progress describe_progress(const struct open_request *o)
     if (a == NULL) {
         return (struct request_progress){0};
     }
-    return (struct request_progress){
-        .is_listed = a->is_listed,
-        .list_failed = a->err.code != 0,
-        .may_use_name = may_use_name(o),
-        .has_manifest = a->manifest != NULL,
-        .has_group = a->turn.group != NULL,
-        .has_path = o->traits->needs_admission ? a->directory != NULL
-                                               : a->turn.has_path,
-        .has_forgotten_main = a->has_forgotten_main,
-        .absences = a->absences,
-        .claim = a->claim};
+    return (struct request_progress){.is_listed = a->is_listed,
+                                     .list_failed = a->err.code != 0,
+                                     .may_use_name = may_use_name(o),
+                                     .has_manifest = a->manifest != NULL,
+                                     .has_group = a->turn.group != NULL,
+                                     .has_path = o->traits->needs_admission
+                                                     ? a->directory != NULL
+                                                     : a->turn.has_path,
+                                     .absences = a->absences,
+                                     .role = a->role};
 }
 
 static struct rival_facts describe_rival(const struct open_request *o)
@@ -181,6 +181,7 @@ static void describe_transfer(const struct open_request *o,
     copy->is_checking = transfer_state(t) == TRANSFER_CHECKING;
     copy->is_going = transfer_is_going(t);
     copy->is_forbidden = transfer_is_forbidden(t);
+    copy->becomes_main = !copy->is_main && transfer_yield_may_change_main(t);
     copy->is_rule_update = transfer_is_of_rule(t);
     copy->gives_way = transfer_choice_gives_way(t);
     copy->is_abandoned = o->options.is_interactive && copy->is_main &&
@@ -390,14 +391,31 @@ static void examine_copy(const struct gathering *g, const struct index_row *row,
     }
 }
 
+/* The query gives up on a disk that hangs. An unfinished download may not have
+ * its name yet. */
+static void examine_role_holder(const struct gathering *g)
+{
+    struct item_facts *f = g->facts;
+    const struct copy_facts *holder =
+        plan_target_role_holder(f, f->progress.role);
+
+    if (holder != NULL && f->progress.has_path) {
+        const ptrdiff_t n = holder - f->copies;
+
+        f->copies[n].is_missing =
+            (!holder->is_incomplete || holder->is_away) &&
+            path_query_is_missing(&g->request->attempt->queries,
+                                  g->rows[n]->directory, g->rows[n]->file_name);
+    }
+}
+
 static void examine_destination(const struct gathering *g)
 {
     const struct open_request *o = g->request;
     struct item_facts *f = g->facts;
     const struct index_row *row;
 
-    if (f->progress.claim != ITEM_CLAIM_VACANT ||
-        !plan_target_spares_followed_copy(f)) {
+    if (!plan_target_spares_followed_copy(f, f->progress.role)) {
         return;
     }
     row = g->rows[plan_target_main_download(f) - f->copies];
@@ -462,7 +480,7 @@ void item_facts_gather(const struct open_request *o, struct item_facts *out)
     describe_destination(o, out);
     if (g.rows != NULL && o->attempt != NULL && o->attempt->turn.is_planning) {
         const struct copy_facts *meant =
-            plan_target_copy(out, out->progress.claim);
+            plan_target_copy(out, out->progress.role);
 
         if (meant != NULL && meant->has_verdict) {
             const ptrdiff_t n = meant - out->copies;
@@ -470,6 +488,7 @@ void item_facts_gather(const struct open_request *o, struct item_facts *out)
             examine_copy(&g, g.rows[n], &out->copies[n]);
         }
         examine_destination(&g);
+        examine_role_holder(&g);
     }
     out->has_open_queries = o->attempt != NULL && o->attempt->queries.are_open;
     free(g.rows);

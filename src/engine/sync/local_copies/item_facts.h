@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* item_facts: copies what the planner needs (plan_facts.h) out of the engine.
- * It changes nothing, and starts no work. For a named destination it may call
- * stat() there, and on the copy that the request means. */
+ * It starts no work, and only notes which paths a worker must examine. */
 #ifndef P2P_ENGINE_ITEM_FACTS_H
 #define P2P_ENGINE_ITEM_FACTS_H
 

@@ -29,6 +29,16 @@ enum copy_target {
     TARGET_EXACT_SECONDARY,
 };
 
+/* The role that the request's copy is to have. */
+enum planned_role {
+    ROLE_UNDECIDED,
+    /* The request has forgotten the main copy, and replaces it unless another
+     * has appeared meanwhile. */
+    ROLE_VACATED,
+    ROLE_MAIN,
+    ROLE_SECONDARY,
+};
+
 struct request_facts {
     const struct source_traits *traits;
     enum copy_target target;
@@ -50,10 +60,9 @@ struct request_progress {
     bool list_failed;  /* the file list was unavailable, or lacks the item */
     bool may_use_name; /* so a local copy with the typed name will do */
     bool has_manifest, has_group;
-    bool has_path; /* a new copy's path is chosen */
-    bool has_forgotten_main;
+    bool has_path;     /* a new copy's path is chosen */
     unsigned absences; /* checks that found a backup's disk unmounted */
-    enum item_claim claim;
+    enum planned_role role;
 };
 
 /* One copy whose item has the requested name. */
@@ -85,8 +94,12 @@ struct copy_facts {
     bool is_open, cannot_open, is_opening, is_being_created, is_checking;
     bool is_going;     /* it is being forgotten or removed */
     bool is_forbidden; /* it counts as missing for lack of permission */
+    bool becomes_main; /* once it is open */
     bool is_rule_update;
     bool is_abandoned, gives_way; /* see transfer_choice.h */
+
+    /* Only for the copy that plan_target_role_holder() names. */
+    bool is_missing;
 
     /* Its path. The rest is valid with `has_verdict`, for an open copy. */
     bool has_verdict;

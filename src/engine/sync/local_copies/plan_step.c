@@ -66,6 +66,9 @@ static void forget(struct planning *p, const struct copy_facts *copy)
         return;
     }
     if (!copy->was_forgotten) {
+        if (copy->is_main && p->step.role == ROLE_UNDECIDED) {
+            p->step.role = ROLE_VACATED;
+        }
         take(p, STEP_FORGET, copy);
     } else if (copy->is_being_created) {
         await(p, OBSTACLE_OPENING, copy);
@@ -87,7 +90,7 @@ static const struct copy_facts *find_source(const struct planning *p)
 {
     const struct copy_facts *current = plan_target_current(p->facts);
 
-    if (p->step.claim != ITEM_CLAIM_NONE || current == NULL) {
+    if (p->step.role != ROLE_SECONDARY || current == NULL) {
         return NULL;
     }
     return !current->is_away && !current->is_unreadable ? current : NULL;
@@ -155,19 +158,20 @@ static bool clears_path(struct planning *p)
     return take(p, STEP_TAKE_CHOSEN_NAME, there);
 }
 
-/* An update keeps the role of its base. A secondary copy may claim the main
- * role when it opens. */
+/* An update keeps the role of its base. A new copy takes the main role from
+ * another only once it is open, since its creation may fail. */
 static void choose_role(struct planning *p, const struct copy_facts *base)
 {
-    const enum item_claim claim = p->step.claim;
+    const enum planned_role role = p->step.role;
     const bool stays_secondary =
-        base == NULL && plan_target_stays_secondary(p->facts, claim);
+        base == NULL && plan_target_stays_secondary(p->facts, role);
+    const bool fills_vacancy =
+        base == NULL && plan_target_is_vacant(p->facts, role);
 
-    p->step.is_main = base != NULL
-                          ? base->is_main
-                          : plan_target_begins_as_main(p->facts, claim);
-    p->step.later_claim =
-        p->step.is_main || stays_secondary ? ITEM_CLAIM_NONE : claim;
+    p->step.is_main = base != NULL ? base->is_main
+                                   : plan_target_begins_as_main(p->facts, role);
+    p->step.becomes_main = !p->step.is_main && !stays_secondary &&
+                           (role == ROLE_MAIN || fills_vacancy);
 }
 
 /* `base` is the copy to update, or NULL. */
@@ -309,7 +313,7 @@ static void replace(struct planning *p, const struct copy_facts *copy)
     }
     if (!copy->is_main && r->options.adopts &&
         plan_target_current(p->facts) == NULL) {
-        p->step.claim = ITEM_CLAIM_VACANT;
+        p->step.role = ROLE_UNDECIDED;
     }
     if (would_narrow_rule(r, copy)) {
         p->step.inheritance = INHERIT_ALL;
@@ -333,16 +337,15 @@ static bool demotes_older_download(struct planning *p,
     return demote(p, older);
 }
 
-/* Makes a second copy of the version that `copy` has. With ITEM_CLAIM_ALWAYS it
- * takes the main role. */
+/* Makes a second copy of the version that `copy` has. */
 static void copy_beside(struct planning *p, const struct copy_facts *copy,
-                        enum item_claim claim)
+                        enum planned_role role)
 {
     const bool has_version = copy->has_wanted_version &&
                              p->progress->is_listed &&
                              p->progress->has_manifest;
 
-    if (claim == ITEM_CLAIM_NONE && copy->is_incomplete &&
+    if (role == ROLE_SECONDARY && copy->is_incomplete &&
         plan_target_older(p->facts) != NULL) {
         /* The older copy at the destination is updated from it. */
         await(p, OBSTACLE_OTHER_DOWNLOAD, copy);
@@ -355,7 +358,7 @@ static void copy_beside(struct planning *p, const struct copy_facts *copy,
     } else if (!p->request->traits->chooses_role) {
         join(p, copy); /* the version has a main copy, and that is enough */
     } else {
-        p->step.claim = claim;
+        p->step.role = role;
         if (has_version) {
             download(p, NULL);
         } else {
@@ -381,13 +384,11 @@ static void copy_elsewhere(struct planning *p, const struct copy_facts *copy)
 {
     if (copy->verdict != PATH_DISK_ABSENT) {
         copy_beside(p, copy,
-                    starts_afresh(p, copy) ? ITEM_CLAIM_ALWAYS
-                                           : ITEM_CLAIM_NONE);
+                    starts_afresh(p, copy) ? ROLE_MAIN : ROLE_SECONDARY);
     } else if (copy->is_original || !p->progress->is_listed) {
         replace(p, copy);
     } else {
-        copy_beside(p, copy,
-                    copy->has_rule ? ITEM_CLAIM_NONE : ITEM_CLAIM_ALWAYS);
+        copy_beside(p, copy, copy->has_rule ? ROLE_SECONDARY : ROLE_MAIN);
     }
 }
 
@@ -451,19 +452,19 @@ static void judge_missing(struct planning *p, const struct copy_facts *copy)
 }
 
 /* A former main copy gets its role back if no other copy needs it. */
-static enum item_claim claim_for_secondary(const struct planning *p,
+static enum planned_role role_of_secondary(const struct planning *p,
                                            const struct copy_facts *copy)
 {
     const bool returns = p->progress->is_listed && !copy->is_outside_rules &&
                          copy->may_be_main_again;
 
-    return returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
+    return returns ? ROLE_MAIN : ROLE_SECONDARY;
 }
 
 static void judge(struct planning *p, const struct copy_facts *copy)
 {
     if (!copy->is_main && p->request->traits->chooses_role) {
-        p->step.claim = claim_for_secondary(p, copy);
+        p->step.role = role_of_secondary(p, copy);
     }
     if (!copy->is_main && copy->verdict == PATH_DISK_ABSENT) {
         miss_backup_disk(p, copy);
@@ -517,7 +518,7 @@ static bool overrides_download(struct planning *p)
         p->progress->list_failed || !copy->is_abandoned) {
         return false;
     }
-    p->step.claim = ITEM_CLAIM_ALWAYS;
+    p->step.role = ROLE_MAIN;
     return !copy->gives_way && take(p, STEP_GIVE_WAY, copy);
 }
 
@@ -556,14 +557,14 @@ static void choose(struct planning *p)
     if (overrides_download(p)) {
         return;
     }
-    if (p->step.claim == ITEM_CLAIM_VACANT &&
-        plan_target_spares_followed_copy(p->facts)) {
-        p->step.claim = ITEM_CLAIM_NONE;
+    if (p->request->target == TARGET_EXACT_SECONDARY ||
+        plan_target_spares_followed_copy(p->facts, p->step.role)) {
+        p->step.role = ROLE_SECONDARY;
     }
     if (takes_local_version(p)) {
         return;
     }
-    copy = plan_target_copy(p->facts, p->step.claim);
+    copy = plan_target_copy(p->facts, p->step.role);
     if (copy == NULL && !p->progress->is_listed) {
         refuse(p, REFUSAL_NOT_LISTED, NULL);
     } else if (copy == NULL) {
@@ -580,7 +581,7 @@ struct copy_step plan_step(const struct item_facts *f)
     struct planning p = {.facts = f,
                          .request = &f->request,
                          .progress = &f->progress,
-                         .step.claim = f->progress.claim};
+                         .step.role = f->progress.role};
 
     choose(&p);
     return p.step;

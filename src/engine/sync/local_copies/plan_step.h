@@ -59,7 +59,7 @@ enum step_inheritance { INHERIT_NOTHING, INHERIT_EXCLUSIONS, INHERIT_ALL };
 struct copy_step {
     enum step_kind kind;
     const struct copy_facts *copy;
-    enum item_claim claim; /* the request's from now on */
+    enum planned_role role; /* the request's from now on */
     /* The existing copy that the request is for; it gets --keep or --no-keep.
      */
     const struct copy_facts *meant;
@@ -78,8 +78,8 @@ struct copy_step {
     enum step_inheritance inheritance; /* STEP_FORGET */
     bool replaces_selection; /* STEP_JOIN, STEP_DOWNLOAD: an abandoned one */
     bool is_main;            /* STEP_DOWNLOAD: the role at first */
-    enum item_claim later_claim; /* STEP_DOWNLOAD: of a secondary copy */
-    enum step_refusal refusal;   /* STEP_REFUSE */
+    bool becomes_main; /* STEP_DOWNLOAD: once the secondary copy is open */
+    enum step_refusal refusal; /* STEP_REFUSE */
 };
 
 struct copy_step plan_step(const struct item_facts *f);

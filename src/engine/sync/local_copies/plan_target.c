@@ -16,6 +16,11 @@ static bool is_exact(enum copy_target target)
     return target == TARGET_EXACT || target == TARGET_EXACT_SECONDARY;
 }
 
+static bool is_undecided(enum planned_role role)
+{
+    return role == ROLE_UNDECIDED || role == ROLE_VACATED;
+}
+
 bool plan_target_names_path(enum copy_target target)
 {
     return target == TARGET_NAMED || is_exact(target);
@@ -209,7 +214,7 @@ static const struct copy_facts *find_exact(const struct item_facts *f)
 
 /* A main copy elsewhere matters only while the request may take its role. */
 static const struct copy_facts *find_meant(const struct item_facts *f,
-                                           enum item_claim claim)
+                                           enum planned_role role)
 {
     const struct copy_facts *main_copy, *secondary;
 
@@ -221,7 +226,7 @@ static const struct copy_facts *find_meant(const struct item_facts *f,
     if (secondary != NULL || main_copy == NULL) {
         return secondary;
     }
-    if (claim == ITEM_CLAIM_VACANT || f->request.target == TARGET_ANYWHERE) {
+    if (is_undecided(role) || f->request.target == TARGET_ANYWHERE) {
         return main_copy;
     }
     return main_copy == plan_target_older(f) ||
@@ -233,9 +238,9 @@ static const struct copy_facts *find_meant(const struct item_facts *f,
 /* A copy has two rows while an update opens or is removed. The one that has the
  * wanted version counts, since a second update must not begin. */
 const struct copy_facts *plan_target_copy(const struct item_facts *f,
-                                          enum item_claim claim)
+                                          enum planned_role role)
 {
-    const struct copy_facts *meant = find_meant(f, claim);
+    const struct copy_facts *meant = find_meant(f, role);
 
     if (meant == NULL || !f->progress.is_listed) {
         return meant;
@@ -275,11 +280,13 @@ const struct copy_facts *plan_target_in_the_way(const struct item_facts *f)
 
 /* Otherwise the rule would update the wrong directory from then on. Unknown
  * files at the destination may be that copy, which the user has moved. */
-bool plan_target_spares_followed_copy(const struct item_facts *f)
+bool plan_target_spares_followed_copy(const struct item_facts *f,
+                                      enum planned_role role)
 {
     const struct copy_facts *followed = plan_target_main_download(f);
 
-    if (f->request.target != TARGET_NAMED || !f->progress.is_listed) {
+    if (f->request.target != TARGET_NAMED || !f->progress.is_listed ||
+        !is_undecided(role)) {
         return false;
     }
     if (followed == NULL || plan_target_is_at_destination(followed)) {
@@ -306,12 +313,11 @@ static bool has_main_copy(const struct item_facts *f)
 /* A stored rule updates the main copy where it lies, so its own directory would
  * never get the item. */
 bool plan_target_stays_secondary(const struct item_facts *f,
-                                 enum item_claim claim)
+                                 enum planned_role role)
 {
     const struct rival_facts *rival = &f->rival;
     /* A rule finds no copy meanwhile, and asks for its own. */
-    const bool restores_main =
-        f->progress.has_forgotten_main && !f->request.has_only;
+    const bool restores_main = role == ROLE_VACATED && !f->request.has_only;
 
     if (f->request.target != TARGET_NAMED) {
         return f->request.target == TARGET_EXACT_SECONDARY;
@@ -319,7 +325,7 @@ bool plan_target_stays_secondary(const struct item_facts *f,
     if (rival->is_of_rule && !restores_main) {
         return !rival->contains_destination;
     }
-    if (f->progress.has_forgotten_main || claim == ITEM_CLAIM_ALWAYS) {
+    if (role == ROLE_VACATED || role == ROLE_MAIN) {
         return false;
     }
     if (!has_main_copy(f) && f->destination.is_outside_rules) {
@@ -333,14 +339,42 @@ bool plan_target_stays_secondary(const struct item_facts *f,
 }
 
 bool plan_target_begins_as_main(const struct item_facts *f,
-                                enum item_claim claim)
+                                enum planned_role role)
 {
-    if (plan_target_stays_secondary(f, claim)) {
+    if (plan_target_stays_secondary(f, role)) {
         return false;
     }
     if (!plan_target_names_path(f->request.target)) {
         return true;
     }
-    return claim != ITEM_CLAIM_NONE && plan_target_current(f) == NULL &&
+    return role != ROLE_SECONDARY && plan_target_current(f) == NULL &&
            plan_target_main_download(f) == NULL;
+}
+
+const struct copy_facts *plan_target_role_holder(const struct item_facts *f,
+                                                 enum planned_role role)
+{
+    const struct copy_facts *current = plan_target_current(f);
+
+    if (!is_undecided(role) || plan_target_stays_secondary(f, role) ||
+        plan_target_begins_as_main(f, role)) {
+        return NULL;
+    }
+    if (current == NULL) {
+        return plan_target_main_download(f);
+    }
+    return current->is_of_item && !current->is_original ? current : NULL;
+}
+
+/* Of two new copies, the first takes the role. */
+bool plan_target_is_vacant(const struct item_facts *f, enum planned_role role)
+{
+    const struct copy_facts *holder = plan_target_role_holder(f, role);
+
+    for (size_t n = 0; n < f->copy_count; n++) {
+        if (f->copies[n].is_of_item && f->copies[n].becomes_main) {
+            return false;
+        }
+    }
+    return holder != NULL && holder->is_missing;
 }

@@ -27,23 +27,30 @@ const struct copy_facts *plan_target_main(const struct item_facts *f);
 /* The secondary copy at a named destination. */
 const struct copy_facts *plan_target_secondary(const struct item_facts *f);
 
-/* The copy that the request means, given its `claim` to the main role. */
+/* The copy that the request means, given the role that it plans. */
 const struct copy_facts *plan_target_copy(const struct item_facts *f,
-                                          enum item_claim claim);
+                                          enum planned_role role);
 
 /* The item's copy at the path that was chosen for a new one. */
 const struct copy_facts *plan_target_in_the_way(const struct item_facts *f);
 
 /* Whether a new copy must leave the main role with a followed copy, even if
  * that is missing. */
-bool plan_target_spares_followed_copy(const struct item_facts *f);
+bool plan_target_spares_followed_copy(const struct item_facts *f,
+                                      enum planned_role role);
 
 /* Whether a new copy is secondary even if the item has no main copy. */
 bool plan_target_stays_secondary(const struct item_facts *f,
-                                 enum item_claim claim);
+                                 enum planned_role role);
 
 /* Whether a new copy begins as the main one. */
 bool plan_target_begins_as_main(const struct item_facts *f,
-                                enum item_claim claim);
+                                enum planned_role role);
+
+/* The main download from which a new copy takes the role if its path is
+ * missing. The second function says whether that is so. */
+const struct copy_facts *plan_target_role_holder(const struct item_facts *f,
+                                                 enum planned_role role);
+bool plan_target_is_vacant(const struct item_facts *f, enum planned_role role);
 
 #endif /* P2P_ENGINE_PLAN_TARGET_H */

@@ -220,8 +220,6 @@ void request_attempt_begin(struct open_request *o)
     o->attempt = mem_calloc(1, sizeof *o->attempt);
     o->attempt->owner = o->attempt->entry.request = o;
     request_queue_enter_item(o);
-    o->attempt->claim = o->target == TARGET_EXACT_SECONDARY ? ITEM_CLAIM_NONE
-                                                            : ITEM_CLAIM_VACANT;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
     o->attempt->words = mem_strdup(o->name);
     request_attempt_own(o);

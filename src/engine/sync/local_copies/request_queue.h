@@ -79,13 +79,12 @@ struct request_attempt {
     unsigned absences;           /* checks that found the disk unmounted */
     struct index_key forgotten;  /* the last copy forgotten in its favour */
     struct index_key row;        /* row of the transfer that it waits for */
-    enum item_claim claim;       /* whether a new copy becomes the main one */
-    bool has_forgotten_main;     /* one such copy was the main one */
-    bool is_busy;                /* a callback is outstanding */
-    bool asks_tracker;           /* that callback may wait for the tracker */
-    bool is_listed;              /* `listing` is set */
-    bool is_confirmed;           /* as the newest (newest_version.h) */
-    bool is_folder;              /* that is a folder's */
+    enum planned_role role;
+    bool is_busy;        /* a callback is outstanding */
+    bool asks_tracker;   /* that callback may wait for the tracker */
+    bool is_listed;      /* `listing` is set */
+    bool is_confirmed;   /* as the newest (newest_version.h) */
+    bool is_folder;      /* that is a folder's */
     bool has_raw_target; /* request_path_fix_target() awaits `queries` */
     bool is_new;         /* the transfer was created for it */
     bool has_resumed;    /* the copy that it joined was paused or complete */

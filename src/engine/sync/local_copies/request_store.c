@@ -85,7 +85,7 @@ static enum index_role role_of(const struct open_request *o,
         return INDEX_MAIN;
     }
     item_facts_gather(o, &facts);
-    stays_secondary = plan_target_stays_secondary(&facts, facts.progress.claim);
+    stays_secondary = plan_target_stays_secondary(&facts, facts.progress.role);
     item_facts_close(&facts);
     if (stays_secondary) {
         return INDEX_FURTHER;

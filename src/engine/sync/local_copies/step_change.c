@@ -87,7 +87,6 @@ enum step_end step_change_forget(const struct running_step *s)
         free(text);
     }
     a->forgotten = copy->key;
-    a->has_forgotten_main |= copy->is_main;
     a->look = (struct path_finding){0};
     local_copies_forget(o->all->core, s->row, 0);
     return step_yield(o);
@@ -263,7 +262,7 @@ static bool is_path_locked(const struct running_step *s)
                             .file_name = a->file_name};
     unsigned scope = COPYLOCK_FILES | COPYLOCK_UPDATE;
 
-    if (s->plan->is_main || s->plan->later_claim != ITEM_CLAIM_NONE) {
+    if (s->plan->is_main || s->plan->becomes_main) {
         scope |= COPYLOCK_MAIN;
     }
     indexrow_copy_key(&row, row.copy);
@@ -291,7 +290,7 @@ static struct item_record *make_record(const struct running_step *s)
     struct item_record *r = mem_calloc(1, sizeof *r);
 
     r->role = s->plan->is_main ? INDEX_MAIN : INDEX_FURTHER;
-    r->claim = s->plan->later_claim;
+    r->becomes_main = s->plan->becomes_main;
     r->is_original = s->base != NULL && s->base->is_original;
     /* A command vouches that the files at the path are the original. */
     r->is_adopted = r->is_original && !o->traits->needs_admission;
@@ -325,6 +324,7 @@ enum step_end step_change_download(const struct running_step *s)
         mem_set_string(&a->file_name, s->base->file_name);
     }
     if (is_path_locked(s)) {
+        path_queries_clear(&a->queries); /* paths may change meanwhile */
         return step_wait_for(o, OBSTACLE_LOCKED);
     }
     if (!request_selection_check(o, a->manifest)) {

@@ -73,7 +73,7 @@ static enum step_end take_step(struct open_request *o,
         item_queue_enter(&o->all->items, &a->entry, s.row->name);
     }
     keep_open(o, plan->meant != NULL ? plan->meant : plan->copy);
-    a->claim = plan->claim;
+    a->role = plan->role;
     if (plan->meant != NULL && o->options.keep != KEEP_UNSET) {
         kept_set_choice(profile_db(o->all->core->profile),
                         plan->meant->key.copy, o->options.keep);

@@ -101,31 +101,20 @@ static bool is_other_copy(const struct index_row *other,
            strcmp(other->group_id, row->group_id) == 0;
 }
 
-/* Forgets the missing copies that were moved to the new one's path. Returns
- * whether the new copy claims the main role, which a missing copy vacates. */
-static bool replace_missing(struct core *c, const struct transfer_opening *o)
+/* Forgets the missing copies that were moved to the new one's path. A secondary
+ * copy does not replace the main one. */
+static void forget_moved(struct core *c, const struct transfer_opening *o)
 {
-    enum item_claim claim = o->claim;
+    const bool is_main = o->row->role == INDEX_MAIN || o->becomes_main;
 
-    for (size_t i = 0; i < o->missing_count; i++) {
+    for (size_t i = 0; o->has_moved && i < o->missing_count; i++) {
         struct index_row *missing = index_find(c->index, &o->missing[i]);
-        const struct index_row *main_copy = index_get(c->index, o->row->hash);
-        bool is_vacant;
 
-        if (!is_other_copy(missing, o->row)) {
-            continue;
-        }
-        is_vacant = claim == ITEM_CLAIM_VACANT && missing->role == INDEX_MAIN &&
-                    (main_copy == NULL || main_copy == missing);
-        if (is_vacant) {
-            claim = ITEM_CLAIM_ALWAYS;
-        }
-        if (o->has_moved && (missing->role == INDEX_FURTHER ||
-                             o->row->role == INDEX_MAIN || is_vacant)) {
+        if (is_other_copy(missing, o->row) &&
+            (is_main || missing->role == INDEX_FURTHER)) {
             local_copies_forget(c, missing, 0);
         }
     }
-    return claim == ITEM_CLAIM_ALWAYS;
 }
 
 /* A copy has one row from now on. */
@@ -146,14 +135,15 @@ static void forget_earlier(struct core *c, const struct index_row *opened)
 void step_open_opened(struct core *c, const struct transfer_opening *opening)
 {
     struct index_row *row = opening->row;
-    const bool claims = replace_missing(c, opening);
     /* Sharing ends its own earlier versions, and passes their waiters on. */
     const bool is_own_share = opening->origin == FILEJOB_SHARE &&
                               text_equal(row->by, profile_user_id(c->profile));
 
+    forget_moved(c, opening);
     if (opening->origin != FILEJOB_DISK && !is_own_share) {
         forget_earlier(c, row);
     }
-    step_role_assign(
-        c, (struct role_change){row->name, row, claims, opening->request});
+    step_role_assign(c,
+                     (struct role_change){row->name, row, opening->becomes_main,
+                                          opening->request});
 }

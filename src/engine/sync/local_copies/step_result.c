@@ -65,7 +65,7 @@ static void return_role(const struct open_request *o,
 {
     struct core *c = o->all->core;
     const bool claims = !o->attempt->is_new && row->role == INDEX_FURTHER &&
-                        o->attempt->claim == ITEM_CLAIM_ALWAYS;
+                        o->attempt->role == ROLE_MAIN;
 
     if (claims &&
         local_copies_lock_holder(c, row->copy, COPYLOCK_MAIN) == NULL) {

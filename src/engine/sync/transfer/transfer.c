@@ -543,7 +543,7 @@ static void tell_opened(struct transfer *t, const struct filejob_opened *result)
     const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
     struct transfer_opening opening = {.row = t->row,
                                        .origin = t->origin,
-                                       .claim = t->record->claim,
+                                       .becomes_main = t->record->becomes_main,
                                        .request = w != NULL ? w->request : 0};
 
     if (result->record != NULL) {

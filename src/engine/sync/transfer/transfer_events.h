@@ -19,8 +19,8 @@ struct index_row;
 struct transfer_opening {
     struct index_row *row;
     enum filejob_origin origin;
-    enum item_claim claim; /* of its record */
-    uint64_t request;      /* the first command that waits for it, or 0 */
+    bool becomes_main; /* as in its record */
+    uint64_t request;  /* the first command that waits for it, or 0 */
     /* Copies whose paths the opening has found empty. With `has_moved`, their
      * files are the ones at its own path. */
     const struct index_key *missing;

@@ -82,7 +82,7 @@ void transfer_secondary_opened(struct transfer *t)
     struct item_record *r = t->record;
     const struct index_row *rival = index_get(t->core->index, t->hash);
 
-    r->claim = ITEM_CLAIM_NONE;
+    r->becomes_main = false;
     t->to_fill =
         t->row->role == INDEX_FURTHER && (has_twin(t) || r->mode == ITEM_REPAIR)
             ? 0

@@ -53,5 +53,5 @@ bool transfer_yield_may_change_main(const struct transfer *t)
 {
     return t != NULL &&
            (transfer_is_going(t) || transfer_is_being_created(t)) &&
-           (t->row->role == INDEX_MAIN || t->record->claim != ITEM_CLAIM_NONE);
+           (t->row->role == INDEX_MAIN || t->record->becomes_main);
 }
