@@ -191,11 +191,9 @@ void following_check(const struct rows *list)
     last_ms = world->now_ms;
     counters_add(COUNT_RESTS, 1);
     delivery_check_consent();
-    TAILQ_FOREACH(rule, &all->rules, link)
-    {
-        if (!follow_rule_is_once(rule)) {
-            is_behind |= check_rule(rule);
-        }
+    for (rule = follow_rule_next_stored(all, NULL); rule != NULL;
+         rule = follow_rule_next_stored(all, rule)) {
+        is_behind |= check_rule(rule);
     }
     if (is_behind && was_behind && has_waited) {
         check_overdue();

@@ -83,7 +83,7 @@ void obstacles_check(const struct rows *list)
         const struct follow_item *i;
         size_t cursor = 0;
 
-        while (!follow_rule_is_once(rule) &&
+        while (rule->terms.traits->is_standing &&
                (i = map_next(rule->terms.requests, &cursor, NULL, NULL)) !=
                    NULL) {
             check_item(i, list);

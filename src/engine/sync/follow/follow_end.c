@@ -98,14 +98,11 @@ void follow_end_rule(struct follow_rule *r, int code, const char *text)
 
 void follow_end_group(struct core *c, const char *group)
 {
-    struct follow_rule *r, *next = NULL;
+    struct follow_rule *r, *next = follow_rule_next_stored(c->follows, NULL);
 
-    if (c->follows != NULL) {
-        next = TAILQ_FIRST(&c->follows->rules);
-    }
     while ((r = next) != NULL) {
-        next = TAILQ_NEXT(r, link);
-        if (follow_rule_is_once(r) || !text_equal(r->terms.group, group) ||
+        next = follow_rule_next_stored(c->follows, r);
+        if (!text_equal(r->terms.group, group) ||
             follow_rule_group(r) != NULL) {
             continue;
         }

@@ -287,16 +287,18 @@ static void submit_look(void *arg)
 void follow_listing_check(struct core *c, struct follow_rule *only,
                           struct rule_look l)
 {
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
     l.core = c;
     l.reply = l.reply != NULL ? l.reply : core_reply_rows;
     l.db = profile_db(c->profile);
     rows_init(&l.rows, ROWS_FOLLOWS);
-    TAILQ_FOREACH(r, &c->follows->rules, link)
-    {
-        if (only != NULL ? r == only
-                         : !follow_rule_is_once(r) && follow_rule_is_mine(r)) {
+    if (only != NULL) {
+        add_row(&l.rows, only, l.begins);
+    }
+    while (only == NULL &&
+           (r = follow_rule_next_stored(c->follows, r)) != NULL) {
+        if (follow_rule_is_mine(r)) {
             add_row(&l.rows, r, l.begins);
         }
     }

@@ -63,16 +63,29 @@ bool follow_rule_is_mine(const struct follow_rule *r)
            strncmp(r->terms.key, user, strcspn(r->terms.key, "/")) == 0;
 }
 
+struct follow_rule *follow_rule_next_stored(const struct follows *all,
+                                            const struct follow_rule *after)
+{
+    struct follow_rule *r;
+
+    if (all == NULL) {
+        return NULL;
+    }
+    r = after != NULL ? TAILQ_NEXT(after, link) : TAILQ_FIRST(&all->rules);
+    while (r != NULL && !r->terms.traits->is_standing) {
+        r = TAILQ_NEXT(r, link);
+    }
+    return r;
+}
+
 struct follow_rule *follow_rule_find(const struct core *c,
                                      const struct group *g, const char *by,
                                      const char *name)
 {
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
-    TAILQ_FOREACH(r, &c->follows->rules, link)
-    {
-        if (g != NULL && !follow_rule_is_once(r) &&
-            strcmp(r->terms.key, group_key(g)) == 0 &&
+    while (g != NULL && (r = follow_rule_next_stored(c->follows, r)) != NULL) {
+        if (strcmp(r->terms.key, group_key(g)) == 0 &&
             text_equal(r->terms.by, by) && text_equal(r->terms.name, name)) {
             return r;
         }

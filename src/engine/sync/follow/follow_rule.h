@@ -134,17 +134,10 @@ void follow_rule_load_all(struct follows *all);
  * is logged in. Updates `terms.group` if the group's name has changed. */
 struct group *follow_rule_group(struct follow_rule *r);
 
-/* Whether a command waits for it, as with --once. */
-static inline bool follow_rule_is_once(const struct follow_rule *r)
-{
-    return !r->terms.traits->is_standing;
-}
-
-/* Whether that command has --into too. */
-static inline bool follow_rule_is_confined(const struct follow_rule *r)
-{
-    return r->terms.traits->stays_in_directory;
-}
+/* The stored rule that follows `after`, or with NULL the first one; or NULL. It
+ * skips the rules that a command waits for. `all` may be NULL. */
+struct follow_rule *follow_rule_next_stored(const struct follows *all,
+                                            const struct follow_rule *after);
 
 /* Tell the clients that the rule has been added, has changed or is ending. */
 void follow_rule_show(const struct follow_rule *r);

@@ -101,13 +101,13 @@ static void volunteer(struct follow_item *i, struct rule_inputs *inputs)
 
 static void finish(struct follow_item *i)
 {
-    if (follow_rule_is_once(i->rule)) {
+    if (i->rule->terms.traits->is_standing) {
+        follow_waits_end(&i->rule->all->waits, i->wait);
+    } else {
         const struct index_row *row = local_copies_rule_row(&i->request);
 
         i->rule->has_changed_disk |=
             row != NULL && row->last_write > i->rule->writes_before;
-    } else {
-        follow_waits_end(&i->rule->all->waits, i->wait);
     }
     i->rule->has_finished_match |= !i->request.lacks_match;
     if (i->rule->wanted != NULL) {
@@ -140,7 +140,7 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
         .has_successor = continuation_hides(r->all->core, r->terms.group, f),
         .is_removed = wanted != NULL && wanted->is_removed,
         .is_paused = wanted != NULL && wanted->is_paused,
-        .was_behind = !follow_rule_is_once(r) && i->wait->is_stored};
+        .was_behind = r->terms.traits->is_standing && i->wait->is_stored};
 
     if (inputs.copies < r->terms.goal &&
         index_get_hex(r->all->core->index, f->hash) == NULL) {
@@ -169,7 +169,7 @@ static void plan(struct follow_item *i, const struct catalog_file *f,
  */
 static bool is_awaited(const struct follow_item *i)
 {
-    return follow_rule_is_once(i->rule) ||
+    return !i->rule->terms.traits->is_standing ||
            follow_clock_has_begun(&i->wait->clock);
 }
 
@@ -290,7 +290,7 @@ static void note_selected(struct follow_rule *r)
     } while (i != NULL &&
              (!i->request.needs_selection || i->request.is_skipped));
     r->has_new_selection = i != NULL;
-    if (i == NULL && !follow_rule_is_once(r)) {
+    if (i == NULL && r->terms.traits->is_standing) {
         follow_rule_store(r);
     }
 }
@@ -364,14 +364,14 @@ void follow_run_on_row(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
-        if (!follow_rule_is_confined(r) &&
+        if (!r->terms.traits->stays_in_directory &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             struct follow_item *i = follow_rule_item(
                 r, row->by, row->name,
                 is_gone || row->needs_details || is_checking(row) ||
                     (row->is_paused && row->state == INDEX_INCOMPLETE));
 
-            if (r->terms.updates_original && !follow_rule_is_once(r) &&
+            if (r->terms.updates_original && r->terms.traits->is_standing &&
                 !is_gone && original_is_mine(r->all->core, row) &&
                 strcmp(r->terms.directory, row->directory) != 0) {
                 mem_set_string(&r->terms.directory, row->directory);
@@ -411,7 +411,7 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
     {
         struct follow_item *i;
 
-        if (!follow_rule_is_confined(r) ||
+        if (!r->terms.traits->stays_in_directory ||
             !rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             continue;
         }

@@ -60,16 +60,16 @@ static const struct rule_entry_type *entry_type_of(enum obstacle obstacle)
     return obstacle_entry_type(follow_obstacle_entry(obstacle));
 }
 
-static bool is_stored(const struct follow_rule *r)
+/* The user's stored rule that follows `after`, or with NULL the first one. */
+static struct follow_rule *next_rule(const struct core *c,
+                                     const struct follow_rule *after)
 {
-    return !follow_rule_is_once(r) && follow_rule_is_mine(r);
-}
+    struct follow_rule *r = follow_rule_next_stored(c->follows, after);
 
-static struct follow_rule *first_rule(const struct core *c)
-{
-    const struct follows *all = c->follows;
-
-    return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
+    while (r != NULL && !follow_rule_is_mine(r)) {
+        r = follow_rule_next_stored(c->follows, r);
+    }
+    return r;
 }
 
 /* Whether `list` already has an entry about damage or a lost author that
@@ -273,9 +273,9 @@ static bool misses_continuation(const struct follow_rule *r)
     if (f == NULL || text_equal(f->by, profile_user_id(c->profile))) {
         return false;
     }
-    for (const struct follow_rule *other = first_rule(c); other != NULL;
-         other = TAILQ_NEXT(other, link)) {
-        if (is_stored(other) && strcmp(other->terms.key, r->terms.key) == 0 &&
+    for (const struct follow_rule *other = next_rule(c, NULL); other != NULL;
+         other = next_rule(c, other)) {
+        if (strcmp(other->terms.key, r->terms.key) == 0 &&
             rule_terms_cover(&other->terms, rule_terms_group_id(&r->terms),
                              f->by, f->name)) {
             return false;
@@ -493,11 +493,11 @@ bool follow_status_add(struct core *c, struct rows *list)
 {
     bool may_stall = false;
 
-    for (struct follow_rule *r = first_rule(c); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
-        if (is_stored(r) && follow_rule_group(r) != NULL) {
+    for (struct follow_rule *r = next_rule(c, NULL); r != NULL;
+         r = next_rule(c, r)) {
+        if (follow_rule_group(r) != NULL) {
             may_stall |= add_rule(r, list);
-        } else if (is_stored(r)) {
+        } else {
             status_add(
                 list,
                 (struct status_entry){
@@ -534,12 +534,12 @@ static bool is_undecided(const struct follow_item *i)
 bool follow_status_is_undecided(struct core *c, const char *group,
                                 const char *name)
 {
-    for (const struct follow_rule *r = first_rule(c); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
+    for (const struct follow_rule *r = next_rule(c, NULL); r != NULL;
+         r = next_rule(c, r)) {
         const struct follow_item *i;
         size_t cursor = 0;
 
-        if (!is_stored(r) || !text_equal(r->terms.group, group)) {
+        if (!text_equal(r->terms.group, group)) {
             continue;
         }
         if (!r->is_walked) {
@@ -558,10 +558,9 @@ char *follow_status_names(struct core *c, const char *group)
 {
     char *names = NULL;
 
-    for (const struct follow_rule *r = first_rule(c); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
-        if (is_stored(r) &&
-            (group == NULL || text_equal(r->terms.group, group))) {
+    for (const struct follow_rule *r = next_rule(c, NULL); r != NULL;
+         r = next_rule(c, r)) {
+        if (group == NULL || text_equal(r->terms.group, group)) {
             char *before = names, *name = r->terms.name != NULL
                                               ? spelling_shown(r->terms.name)
                                               : NULL;
@@ -581,12 +580,12 @@ char *follow_status_names(struct core *c, const char *group)
 static const struct follow_rule *
 find_rule(struct core *c, const struct index_row *row, bool for_original)
 {
-    const struct follow_rule *r = first_rule(c);
+    const struct follow_rule *r = next_rule(c, NULL);
 
     while (r != NULL &&
-           !(is_stored(r) && (r->terms.updates_original || !for_original) &&
+           !((r->terms.updates_original || !for_original) &&
              rule_terms_cover(&r->terms, row->group_id, row->by, row->name))) {
-        r = TAILQ_NEXT(r, link);
+        r = next_rule(c, r);
     }
     return r;
 }
@@ -605,9 +604,9 @@ bool follow_status_wants_all(struct core *c, const struct index_row *row)
 
 bool follow_status_names_item(struct core *c, const struct index_row *row)
 {
-    for (const struct follow_rule *r = first_rule(c); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
-        if (is_stored(r) && r->terms.name != NULL &&
+    for (const struct follow_rule *r = next_rule(c, NULL); r != NULL;
+         r = next_rule(c, r)) {
+        if (r->terms.name != NULL &&
             rule_terms_cover(&r->terms, row->group_id, row->by, row->name)) {
             return true;
         }

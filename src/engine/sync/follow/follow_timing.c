@@ -297,12 +297,11 @@ static int64_t advance_rule(struct follow_rule *r, int64_t now_ms)
 static int64_t advance_all(struct follows *all)
 {
     int64_t next_ms = INT64_MAX;
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
     all->advanced_ms = loop_now_ms(all->core->loop);
-    TAILQ_FOREACH(r, &all->rules, link)
-    {
-        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
+    while ((r = follow_rule_next_stored(all, r)) != NULL) {
+        if (follow_rule_group(r) != NULL) {
             const int64_t own_ms = advance_rule(r, all->advanced_ms);
 
             next_ms = MIN(next_ms, own_ms);
@@ -315,12 +314,10 @@ static int64_t advance_all(struct follows *all)
  * its group's present list. */
 static bool may_be_listed(struct follows *all, const struct follow_wait *w)
 {
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
-    TAILQ_FOREACH(r, &all->rules, link)
-    {
-        if (follow_rule_is_once(r) ||
-            !follow_waits_is_of_group(w, rule_terms_group_id(&r->terms))) {
+    while ((r = follow_rule_next_stored(all, r)) != NULL) {
+        if (!follow_waits_is_of_group(w, rule_terms_group_id(&r->terms))) {
             continue;
         }
         if (!r->is_walked || follow_rule_group(r) == NULL ||

@@ -40,12 +40,10 @@ enum {
 static struct follow_rule *rule_for(struct follows *all,
                                     const struct listing *l)
 {
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
-    TAILQ_FOREACH(r, &all->rules, link)
-    {
-        if (!follow_rule_is_once(r) &&
-            rule_terms_cover(&r->terms, l->group, l->by, l->name) &&
+    while ((r = follow_rule_next_stored(all, r)) != NULL) {
+        if (rule_terms_cover(&r->terms, l->group, l->by, l->name) &&
             follow_rule_group(r) != NULL &&
             (r->terms.updates_original ||
              original_behind(r->all->core, l) == NULL)) {
@@ -157,7 +155,7 @@ static int64_t run_rule(struct follow_rule *r, const struct group *g,
                         bool is_tick)
 {
     const int64_t now_ms = follow_rule_now_ms(r);
-    const bool is_once = follow_rule_is_once(r);
+    const bool is_standing = r->terms.traits->is_standing;
     const bool awaits_list = keep_list(r, g);
     int64_t next_ms = now_ms;
 
@@ -165,13 +163,13 @@ static int64_t run_rule(struct follow_rule *r, const struct group *g,
     if (is_tick || r->is_fresh) {
         next_ms = follow_run_due(r);
     }
-    if (is_tick && !is_once) {
+    if (is_tick && is_standing) {
         follow_end_tell_left(r);
     }
     if (r->events != NULL) {
         r->events->on_run(r, is_tick);
     }
-    if (is_once || awaits_list) {
+    if (!is_standing || awaits_list) {
         return now_ms;
     }
     if (map_count(r->terms.requests) == 0) {
@@ -207,7 +205,7 @@ static void run_rules(struct follows *all, bool is_tick)
         int64_t own_ms = now_ms;
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && follow_rule_is_once(r) && r->wanted == NULL) {
+        if (g == NULL && !r->terms.traits->is_standing && r->wanted == NULL) {
             follow_end_rule(r, P2P_EACCES,
                             follow_listing_why_no_group(all->core));
         }
@@ -256,11 +254,10 @@ void follows_dismiss(struct core *c, const char *id)
 
 bool follows_has_any(const struct core *c)
 {
-    struct follow_rule *r;
+    struct follow_rule *r = NULL;
 
-    TAILQ_FOREACH(r, &c->follows->rules, link)
-    {
-        if (!follow_rule_is_once(r) && follow_rule_group(r) != NULL) {
+    while ((r = follow_rule_next_stored(c->follows, r)) != NULL) {
+        if (follow_rule_group(r) != NULL) {
             return true;
         }
     }

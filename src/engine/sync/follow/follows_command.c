@@ -39,7 +39,7 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
     const bool has_group = follow_rule_group(r) != NULL;
     const struct catalog_file *f;
 
-    if (follow_rule_is_once(r) || !follow_rule_is_mine(r) ||
+    if (!follow_rule_is_mine(r) ||
         !text_equal(r->terms.group, command->group)) {
         return false;
     }
@@ -57,11 +57,11 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
 
 void follows_unfollow(struct core *c, const struct command *command)
 {
-    struct follow_rule *r, *next = TAILQ_FIRST(&c->follows->rules);
+    struct follow_rule *r, *next = follow_rule_next_stored(c->follows, NULL);
     unsigned count = 0;
 
     while ((r = next) != NULL) {
-        next = TAILQ_NEXT(r, link);
+        next = follow_rule_next_stored(c->follows, r);
         if (is_meant(r, command)) {
             follow_rule_delete(r);
             follow_end_rule(r, 0, NULL);

@@ -42,7 +42,7 @@
 
 /* A screen names served files by a prefix. It shows them as accepted at once,
  * so nobody would repeat the command. */
-static bool is_accepted(const struct pending_follow *p)
+static bool is_accepted(const struct follow_task *p)
 {
     return p->subtree != NULL && p->task.command->text != NULL;
 }
@@ -61,7 +61,7 @@ static void refill_lost(struct follow_rule *r, const struct path_survey *survey)
     }
 }
 
-static void begin_rule(struct pending_follow *p, const struct group *g)
+static void begin_rule(struct follow_task *p, const struct group *g)
 {
     const struct command *command = p->task.command;
     struct core *c = p->task.core;
@@ -69,7 +69,7 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     struct follow_rule *before = follow_options_find_before(p, g),
                        *r = follow_options_make_rule(p, g);
 
-    if (follow_rule_is_once(r)) {
+    if (!r->terms.traits->is_standing) {
         once_result_expect(r, command->request, p->has_tracker_list);
     }
     if (must_last) {
@@ -81,7 +81,7 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     if (command_has(command, COMMAND_OPTION_ADOPT)) {
         follow_run_adopt(r, filelist_catalog(c->files, r->terms.group));
     }
-    if (follow_rule_is_once(r)) {
+    if (!r->terms.traits->is_standing) {
         copywatch_distrust();
         follow_listing_check(c, r, (struct rule_look){.begins = true});
         return;
@@ -111,7 +111,7 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
 
 static void on_examined(void *task)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
     struct core *c = p->task.core;
     const struct group *g = group_find(c, p->task.command->group);
     struct err e = {0};
@@ -130,7 +130,7 @@ static void on_examined(void *task)
 }
 
 /* Whether --into is the path or the directory of `p->original`. Blocks. */
-static bool names_original(const struct pending_follow *p)
+static bool names_original(const struct follow_task *p)
 {
     const char *into = p->task.command->path;
     const char *slash = strrchr(p->original, '/');
@@ -142,18 +142,21 @@ static bool names_original(const struct pending_follow *p)
     return names;
 }
 
-static void examine_work(void *task)
+static void survey_for_command(void *task)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
 
-    if (follow_task_is_once(p)) {
-        path_survey_run(p->survey, p->db);
-        removed_items_survey(p->db, p->survey);
-        if (p->original != NULL && !names_original(p)) {
-            p->refusal = (struct err){0}; /* it makes a secondary copy */
-        }
-        return;
+    path_survey_run(p->survey, p->db);
+    removed_items_survey(p->db, p->survey);
+    if (p->original != NULL && !names_original(p)) {
+        p->refusal = (struct err){0}; /* it makes a secondary copy */
     }
+}
+
+static void survey_for_rule(void *task)
+{
+    struct follow_task *p = task;
+
     if (path_root_check_writable(
             p->db, p->directory,
             follow_task_names_item(p) ? p->item.name : NULL, &p->refusal) < 0) {
@@ -163,7 +166,7 @@ static void examine_work(void *task)
                             command_has(p->task.command, COMMAND_OPTION_ADOPT));
 }
 
-static struct path_survey *list_downloads(struct pending_follow *p,
+static struct path_survey *list_downloads(struct follow_task *p,
                                           const struct group *g)
 {
     struct rule_terms scope = {
@@ -181,7 +184,7 @@ static struct path_survey *list_downloads(struct pending_follow *p,
     return survey;
 }
 
-static struct path_survey *list_places(const struct pending_follow *p,
+static struct path_survey *list_places(const struct follow_task *p,
                                        const struct group *g)
 {
     struct path_survey *d = path_survey_new(p->directory);
@@ -217,7 +220,7 @@ static void respell_directory(char **directory, const struct follow_rule *model)
 /* Examine the rule's directory if that is needed, and then begin the rule. */
 static void examine_directory(void *task)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
     const struct group *g = group_find(p->task.core, p->task.command->group);
 
     if (g == NULL) {
@@ -226,10 +229,12 @@ static void examine_directory(void *task)
     }
     respell_directory(&p->directory, follow_options_find_model(p, g));
     p->db = profile_db(p->task.core->profile);
-    if (follow_task_is_once(p) || p->has_into) {
-        p->survey =
-            follow_task_is_once(p) ? list_places(p, g) : list_downloads(p, g);
-        task_read(&p->task, DISK_NORMAL, examine_work, on_examined);
+    if (!p->traits->is_standing) {
+        p->survey = list_places(p, g);
+        task_read(&p->task, DISK_NORMAL, survey_for_command, on_examined);
+    } else if (p->has_into) {
+        p->survey = list_downloads(p, g);
+        task_read(&p->task, DISK_NORMAL, survey_for_rule, on_examined);
     } else {
         on_examined(p);
     }
@@ -237,13 +242,13 @@ static void examine_directory(void *task)
 
 static void resolve_work(void *task)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
 
     (void)place_resolve_parents(&p->directory);
 }
 
 /* The caller frees the result. */
-static char *name_directory(const struct pending_follow *p)
+static char *name_directory(const struct follow_task *p)
 {
     const struct command *command = p->task.command;
     char *component, *path;
@@ -260,7 +265,7 @@ static char *name_directory(const struct pending_follow *p)
     return path;
 }
 
-static void choose_directory(struct pending_follow *p, const struct group *g)
+static void choose_directory(struct follow_task *p, const struct group *g)
 {
     const struct follow_rule *model = follow_options_find_model(p, g);
     const bool inherits = p->task.command->path == NULL && model != NULL;
@@ -280,9 +285,9 @@ static bool needs_fresh_list(const struct command *command)
            0;
 }
 
-static void pending_clear(void *pending)
+static void clear_task(void *task)
 {
-    struct pending_follow *p = pending;
+    struct follow_task *p = task;
 
     follow_continue_clear(p);
     selection_clear(&p->exclusions);
@@ -294,9 +299,9 @@ static void pending_clear(void *pending)
 }
 
 static const struct task_type follow_task_type = {
-    .size = sizeof(struct pending_follow), .clear = pending_clear};
+    .size = sizeof(struct follow_task), .clear = clear_task};
 
-static void ask_first_list(struct pending_follow *p);
+static void ask_first_list(struct follow_task *p);
 
 static void inherit_only(char **typed, const struct follow_rule *old)
 {
@@ -313,7 +318,7 @@ static void inherit_only(char **typed, const struct follow_rule *old)
 
 /* The new rule inherits the directory, the limits and the selection of the rule
  * that covered the orphan. */
-static void on_continued(struct pending_follow *p, const struct listing *orphan)
+static void on_continued(struct follow_task *p, const struct listing *orphan)
 {
     struct command *command = p->task.command;
     const struct group *g = group_find(p->task.core, command->group);
@@ -370,7 +375,7 @@ static int check_original(const struct index_row *own,
 }
 
 /* `f` is the item that the command names, or NULL. */
-static int check_target(struct pending_follow *p, const struct catalog *k,
+static int check_target(struct follow_task *p, const struct catalog *k,
                         const struct catalog_file *f, struct err *e)
 {
     const struct command *command = p->task.command;
@@ -400,7 +405,7 @@ static int check_target(struct pending_follow *p, const struct catalog *k,
 static void on_first_list(void *arg, int code, const char *text,
                           const struct catalog *k)
 {
-    struct pending_follow *p = arg;
+    struct follow_task *p = arg;
     const struct command *command = p->task.command;
     struct core *c = p->task.core;
     const struct group *g = group_find(c, command->group);
@@ -432,7 +437,7 @@ static void on_first_list(void *arg, int code, const char *text,
     task_free(&p->task);
 }
 
-static void ask_first_list(struct pending_follow *p)
+static void ask_first_list(struct follow_task *p)
 {
     const struct command *command = p->task.command;
 
@@ -462,7 +467,7 @@ static bool is_concerned(const struct command *command,
 static void check_next_copy(void *task, enum path_verdict verdict,
                             const char *why)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
     const struct command *command = p->task.command;
     struct core *c = p->task.core;
     struct index_row *row;
@@ -479,9 +484,17 @@ static void check_next_copy(void *task, enum path_verdict verdict,
     ask_first_list(p);
 }
 
+static enum request_source source_of(const struct command *command)
+{
+    if (!command_has(command, COMMAND_OPTION_ONCE)) {
+        return SOURCE_RULE;
+    }
+    return command->path != NULL ? SOURCE_JOB : SOURCE_ONCE;
+}
+
 void follow_command_run(struct core *c, const struct command *command)
 {
-    struct pending_follow *p;
+    struct follow_task *p;
 
     if (command->group == NULL || command->bytes < 0 || command->number < 0 ||
         (command->path != NULL && command->path[0] != '/')) {
@@ -493,6 +506,7 @@ void follow_command_run(struct core *c, const struct command *command)
     } else if (!core_refuse_without_tracker(c, command->request) &&
                !local_copies_refuse_options(c, command)) {
         p = task_new(c, command, &follow_task_type);
+        p->traits = request_source_traits(source_of(command));
         p->has_into = command->path != NULL;
         p->usual = mem_strdup(core_download_dir(c, command->request));
         check_next_copy(p, PATH_HERE, NULL);
@@ -502,7 +516,7 @@ void follow_command_run(struct core *c, const struct command *command)
 void follow_command_get_directory(struct core *c, const struct command *command,
                                   const char *prefix, const char *path)
 {
-    struct pending_follow *p = task_new(c, command, &follow_task_type);
+    struct follow_task *p = task_new(c, command, &follow_task_type);
     struct command *once = p->task.command;
 
     mem_set_string(&once->name, NULL);
@@ -510,6 +524,7 @@ void follow_command_get_directory(struct core *c, const struct command *command,
     if (!command_has(once, COMMAND_OPTION_USUAL_PLACE)) {
         once->options |= COMMAND_OPTION_HIDDEN; /* as for any other `get` */
     }
+    p->traits = request_source_traits(SOURCE_TREE);
     p->has_into = true;
     p->subtree = served_subtree_new(prefix, path);
     ask_first_list(p);

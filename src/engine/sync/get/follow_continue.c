@@ -58,7 +58,7 @@ static void decline(const struct handover *h, const struct listing *l, bool is)
  * unfinished first download has no base, so nothing is converted. Worker. */
 static void convert(void *task)
 {
-    struct handover *h = ((struct pending_follow *)task)->handover;
+    struct handover *h = ((struct follow_task *)task)->handover;
     struct item_record *old, *r;
     struct buf steps;
 
@@ -113,7 +113,7 @@ static void unlock(struct handover *h)
 
 static void on_converted(void *task)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
     struct handover *h = p->handover;
     struct index_row row;
 
@@ -169,13 +169,13 @@ static bool forget_secondary(struct handover *h)
     return row != NULL;
 }
 
-static void lock_orphan(struct pending_follow *p);
+static void lock_orphan(struct follow_task *p);
 
 /* Forget one row at a time, and lock again until none is left. Forgetting an
  * unfinished update turns its base into a row, which must be forgotten too. */
 static void forget_downloads(void *task)
 {
-    struct handover *h = ((struct pending_follow *)task)->handover;
+    struct handover *h = ((struct follow_task *)task)->handover;
 
     if (forget_download(h, &h->successor) || forget_download(h, &h->orphan) ||
         forget_secondary(h)) {
@@ -186,7 +186,7 @@ static void forget_downloads(void *task)
     }
 }
 
-static void lock_place(struct pending_follow *p, struct copylock *lock,
+static void lock_place(struct follow_task *p, struct copylock *lock,
                        const struct listing *l, task_fn *next)
 {
     uint8_t copy[INDEX_HASH];
@@ -200,12 +200,12 @@ static void lock_place(struct pending_follow *p, struct copylock *lock,
 
 static void lock_successor(void *task)
 {
-    struct handover *h = ((struct pending_follow *)task)->handover;
+    struct handover *h = ((struct follow_task *)task)->handover;
 
     lock_place(task, &h->new_lock, &h->successor, forget_downloads);
 }
 
-static void lock_orphan(struct pending_follow *p)
+static void lock_orphan(struct follow_task *p)
 {
     lock_place(p, &p->handover->old_lock, &p->handover->orphan, lock_successor);
 }
@@ -232,7 +232,7 @@ static bool choose_orphan(struct handover *h, const char *group,
     return has_any;
 }
 
-static void hand_over(struct pending_follow *p, const struct index_row *row)
+static void hand_over(struct follow_task *p, const struct index_row *row)
 {
     struct handover *h = p->handover;
     const struct index_row *second =
@@ -255,7 +255,7 @@ static void hand_over(struct pending_follow *p, const struct index_row *row)
 static void on_manifest(void *task, int code, const char *text,
                         struct manifest *m)
 {
-    struct pending_follow *p = task;
+    struct follow_task *p = task;
     struct handover *h = p->handover;
     struct core *c = h->core;
     const struct group *g = group_find_id(c, h->successor.group);
@@ -290,7 +290,7 @@ static void on_manifest(void *task, int code, const char *text,
     hand_over(p, row);
 }
 
-void follow_continue(struct pending_follow *p, struct follows *all,
+void follow_continue(struct follow_task *p, struct follows *all,
                      const struct listing *successor, follow_continue_cb cb)
 {
     struct core *c = all->core;
@@ -304,7 +304,7 @@ void follow_continue(struct pending_follow *p, struct follows *all,
     inquiry_start(c, successor, on_manifest, p);
 }
 
-void follow_continue_clear(struct pending_follow *p)
+void follow_continue_clear(struct follow_task *p)
 {
     if (p->handover != NULL) {
         unlock(p->handover);

@@ -17,16 +17,16 @@
 struct follows;
 
 /* Only `group`, `by` and `name` of `orphan` are valid. */
-typedef void (*follow_continue_cb)(struct pending_follow *p,
+typedef void (*follow_continue_cb)(struct follow_task *p,
                                    const struct listing *orphan);
 
 /* Hand the orphan's copy, if there is one, over to `successor`. Must be the
  * last call in a step of the task. A failure ends the task. On success `cb`
  * runs, and the task is committed (task_commit()). */
-void follow_continue(struct pending_follow *p, struct follows *all,
+void follow_continue(struct follow_task *p, struct follows *all,
                      const struct listing *successor, follow_continue_cb cb);
 
 /* Unlock and free `p->handover`, if any. Call it from the task's `clear`. */
-void follow_continue_clear(struct pending_follow *p);
+void follow_continue_clear(struct follow_task *p);
 
 #endif /* P2P_ENGINE_FOLLOW_CONTINUE_H */

@@ -59,7 +59,7 @@ static bool gets_all(struct follow_rule *r, const struct command *command,
 {
     bool wants_all;
 
-    if (follow_rule_is_once(r)) {
+    if (r->terms.traits->widens_selection) {
         return r->terms.asks_for_files ||
                local_copies_may_widen(&r->terms, row);
     }
@@ -143,7 +143,7 @@ static bool is_updated_by(const struct follow_rule *r,
         return false;
     }
     indexrow_listing(row, &l);
-    return follow_rule_is_confined(r)
+    return r->terms.traits->stays_in_directory
                ? row == local_copies_rule_copy(&r->terms, &l)
                : row->role == INDEX_MAIN;
 }

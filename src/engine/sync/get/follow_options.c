@@ -48,7 +48,7 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
     r->terms.keeps_deleted = choice == KEEP_ON;
     while ((row = index_next_copy(c->index, r->terms.group, &cursor)) != NULL) {
         const bool is_of_rule =
-            follow_rule_is_confined(r)
+            r->terms.traits->stays_in_directory
                 ? mounts_is_below(row->directory, r->terms.directory)
                 : row->role == INDEX_MAIN;
 
@@ -75,14 +75,13 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
     if (r->terms.budget.max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
         r->terms.budget.max = before->terms.budget.max;
     }
-    if (r->terms.goal == 0 && !follow_rule_is_once(r)) {
+    if (r->terms.goal == 0 && r->terms.traits->is_standing) {
         r->terms.goal = before->terms.goal;
     }
     r->terms.takes_hidden |= before->terms.takes_hidden;
 }
 
-static void choose_selection(struct follow_rule *r,
-                             const struct pending_follow *p,
+static void choose_selection(struct follow_rule *r, const struct follow_task *p,
                              const struct follow_rule *model)
 {
     const struct command *command = p->task.command;
@@ -92,7 +91,7 @@ static void choose_selection(struct follow_rule *r,
 
     follow_rule_select(r, model, p->exclusions, command->only,
                        command->exclude);
-    r->has_new_selection &= !follow_rule_is_once(r);
+    r->has_new_selection &= !r->terms.traits->widens_selection;
     r->terms.typed_only = mem_strdup(command->only);
     r->terms.typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
@@ -102,16 +101,16 @@ static void choose_selection(struct follow_rule *r,
     /* A stored rule also gets warnings about the exclusions that it
      * inherits. */
     exclude = selection_words(r->terms.words, SELECT_EXCLUDE);
-    r->terms.check = word_check_new(
-        command->only, follow_rule_is_once(r) ? command->exclude : exclude);
+    r->terms.check = word_check_new(command->only, r->terms.traits->is_standing
+                                                       ? exclude
+                                                       : command->exclude);
     free(exclude);
     selection_clear(&typed);
 }
 
 /* A rule that names the user's own item updates its original, unless it is for
  * another directory. */
-static void choose_original(struct follow_rule *r,
-                            const struct pending_follow *p)
+static void choose_original(struct follow_rule *r, const struct follow_task *p)
 {
     struct core *c = p->task.core;
     const struct index_row *own =
@@ -127,7 +126,7 @@ static void choose_original(struct follow_rule *r,
         return;
     }
     r->terms.updates_original = false;
-    if (!follow_rule_is_confined(r)) {
+    if (!r->terms.traits->stays_in_directory) {
         core_warn(c, p->task.command->request, "own_original", r->terms.group,
                   _("%s/%s is your original: a rule for another directory "
                     "neither updates nor copies it"),
@@ -135,7 +134,7 @@ static void choose_original(struct follow_rule *r,
     }
 }
 
-struct follow_rule *follow_options_find_before(const struct pending_follow *p,
+struct follow_rule *follow_options_find_before(const struct follow_task *p,
                                                const struct group *g)
 {
     return follow_task_names_item(p)
@@ -143,8 +142,8 @@ struct follow_rule *follow_options_find_before(const struct pending_follow *p,
                : follow_rule_find(p->task.core, g, NULL, NULL);
 }
 
-const struct follow_rule *
-follow_options_find_model(const struct pending_follow *p, const struct group *g)
+const struct follow_rule *follow_options_find_model(const struct follow_task *p,
+                                                    const struct group *g)
 {
     const struct follow_rule *before = follow_options_find_before(p, g);
 
@@ -152,18 +151,7 @@ follow_options_find_model(const struct pending_follow *p, const struct group *g)
                           : follow_rule_find(p->task.core, g, NULL, NULL);
 }
 
-static enum request_source source_of(const struct pending_follow *p)
-{
-    if (!follow_task_is_once(p)) {
-        return SOURCE_RULE;
-    }
-    if (p->subtree != NULL) {
-        return SOURCE_TREE;
-    }
-    return p->has_into ? SOURCE_JOB : SOURCE_ONCE;
-}
-
-struct follow_rule *follow_options_make_rule(struct pending_follow *p,
+struct follow_rule *follow_options_make_rule(struct follow_task *p,
                                              const struct group *g)
 {
     const struct command *command = p->task.command;
@@ -174,10 +162,11 @@ struct follow_rule *follow_options_make_rule(struct pending_follow *p,
                         follow_task_names_item(p) ? p->item.by : NULL,
                         follow_task_names_item(p) ? p->item.name : NULL);
 
-    r->terms.directory = mem_strdup(
-        follow_task_is_once(p) ? path_survey_root(p->survey) : p->directory);
-    r->terms.traits = request_source_traits(source_of(p));
-    if (follow_task_is_once(p)) {
+    r->terms.traits = p->traits;
+    if (p->traits->is_standing) {
+        r->terms.directory = mem_strdup(p->directory);
+    } else {
+        r->terms.directory = mem_strdup(path_survey_root(p->survey));
         r->terms.survey = p->survey;
         p->survey = NULL;
     }
@@ -186,7 +175,7 @@ struct follow_rule *follow_options_make_rule(struct pending_follow *p,
     if (r->terms.subtree != NULL) {
         before = model = NULL; /* `get` fetches all that it names */
     }
-    if (follow_rule_is_confined(r) && model != NULL &&
+    if (r->terms.traits->stays_in_directory && model != NULL &&
         strcmp(model->terms.directory, r->terms.directory) != 0) {
         before = model = NULL; /* their options are for another directory */
     }

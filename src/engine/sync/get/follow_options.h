@@ -6,19 +6,18 @@
 
 struct follow_rule;
 struct group;
-struct pending_follow;
+struct follow_task;
 
 /* The stored rule that the command repeats, or NULL. */
-struct follow_rule *follow_options_find_before(const struct pending_follow *p,
+struct follow_rule *follow_options_find_before(const struct follow_task *p,
                                                const struct group *g);
 
 /* The rule whose directory, --keep and selection are the defaults, or NULL. */
-const struct follow_rule *
-follow_options_find_model(const struct pending_follow *p,
-                          const struct group *g);
+const struct follow_rule *follow_options_find_model(const struct follow_task *p,
+                                                    const struct group *g);
 
 /* A rule with --once takes the survey and the subtree of `p`. */
-struct follow_rule *follow_options_make_rule(struct pending_follow *p,
+struct follow_rule *follow_options_make_rule(struct follow_task *p,
                                              const struct group *g);
 
 #endif /* P2P_ENGINE_FOLLOW_OPTIONS_H */

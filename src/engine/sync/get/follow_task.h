@@ -9,9 +9,11 @@
 
 struct file_selection;
 struct handover;
+struct source_traits;
 
-struct pending_follow {
+struct follow_task {
     struct task task;
+    const struct source_traits *traits; /* of its rule */
     char *usual;               /* the client's default download directory */
     struct handover *handover; /* state of --continue; or NULL */
     /* The exclusions of the orphan's rule; or NULL. They are not passed as
@@ -32,12 +34,7 @@ struct pending_follow {
     struct served_subtree *subtree; /* for `get` of a directory; or NULL */
 };
 
-static inline bool follow_task_is_once(const struct pending_follow *p)
-{
-    return command_has(p->task.command, COMMAND_OPTION_ONCE);
-}
-
-static inline bool follow_task_names_item(const struct pending_follow *p)
+static inline bool follow_task_names_item(const struct follow_task *p)
 {
     return p->item.name[0] != '\0';
 }
