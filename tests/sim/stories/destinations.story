@@ -218,3 +218,13 @@ commit profile
 kill
 $ follow family album --once --into other/job1/ --only results
 expect other/job1/album is v0
+
+# One of them may fail, but they must not undo each other's selection for ever.
+story two-jobs-with-opposite-exclusions-for-one-copy
+setup lab schedules=30
+publish add raw/1.csv results/1.csv trip/a.jpg
+$ follow family album --once --into other/job1/ --exclude raw --exclude results
+$ follow family album --once --into other/job1/ --exclude raw &first
+$ follow family album --once --into other/job1/ --exclude results &second
+await first => any
+await second => any

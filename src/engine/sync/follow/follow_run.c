@@ -231,7 +231,12 @@ static void touch_file(struct follow_rule *r, const struct catalog_file *f)
         (void)continuation_held(r->all->core, r->terms.group, f);
     }
     if (r->terms.by == NULL || strcmp(r->terms.by, f->by) == 0) {
-        follow_rule_touch(follow_rule_item(r, f->by, f->name, true));
+        struct follow_item *i = follow_rule_item(r, f->by, f->name, true);
+
+        /* Only a listing permits that. If a change of the copy did too, two
+         * commands would undo each other's selection. */
+        i->request.may_widen = true;
+        follow_rule_touch(i);
     }
 }
 

@@ -78,12 +78,12 @@ struct rule_request {
     /* The rule sets these, and they are cleared once they have had effect. */
     bool needs_look;      /* the copy's path is to be checked first */
     bool needs_selection; /* the copy lacks the rule's new selection */
+    bool may_widen;       /* a command may add to the copy's selection */
     bool may_adopt;       /* it was listed when --adopt was given */
 
     struct open_request *download; /* or NULL */
     uint64_t cost;                 /* bytes counted against --max */
     bool is_secondary;             /* its download is for a secondary copy */
-    bool was_widened;              /* it has added to the copy's selection */
     struct file_selection *goal;   /* see request_goal.h; or NULL */
     struct request_retry retry;
     struct request_move move;

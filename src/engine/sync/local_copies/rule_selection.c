@@ -347,7 +347,7 @@ struct selection_facts rule_selection_compare(const struct rule_request *q,
         return (struct selection_facts){0};
     }
     broken = request_goal_error(t, q->goal, terms->words);
-    facts.may_widen = !q->was_widened && local_copies_may_widen(terms, copy);
+    facts.may_widen = q->may_widen && local_copies_may_widen(terms, copy);
     facts.was_narrowed = broken != NULL;
     facts.lacks_typed_files = terms->asks_for_files &&
                               count_unselected(terms, t, terms->typed_only) > 0;

@@ -52,7 +52,7 @@ static bool has_met_edit(const struct rule_request *q, int code)
 static void note_success(struct rule_request *q)
 {
     q->retry.is_stuck = q->may_adopt = false;
-    q->was_widened |= q->needs_selection;
+    q->may_widen &= !q->needs_selection;
     q->needs_selection = false;
 }
 
