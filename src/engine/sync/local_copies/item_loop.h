@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* item_loop: runs the items that are due (item_queue.h). */
+/* item_loop: runs the items that are due (item_queue.h), and then fills the
+ * download windows (schedule.h). */
 #ifndef P2P_ENGINE_ITEM_LOOP_H
 #define P2P_ENGINE_ITEM_LOOP_H
 

@@ -177,7 +177,7 @@ struct local_copies {
     uint32_t first_rank, last_rank;
     struct timer *tick;    /* of schedule.c */
     int64_t tick_ms;       /* when that fires */
-    int64_t review_ms;     /* when the held downloads are next examined */
+    int64_t review_ms;     /* when held downloads are due; or INT64_MAX */
     struct timer *turn;    /* of step_active.c */
     struct request_tally { /* results that await their notice */
         unsigned count;

@@ -36,9 +36,9 @@ void schedule_fill(struct local_copies *all);
 /* Has the held downloads examined again soon, instead of after their delay. */
 void schedule_review(struct core *c);
 
-/* The callback of the timer `tick`. While downloads run, it looks for stalls,
- * resizes the authors' windows and posts notices. Otherwise it fires only when
- * the held downloads are due. */
+/* The callback of the timer `tick`. It wakes the requests that wait for it,
+ * looks for stalls, resizes the authors' windows and posts notices. If no
+ * download runs, it fires only when the held ones are due. */
 void schedule_on_tick(void *copies);
 
 /* Posts the summary notices for the results that request_queue_tally()
