@@ -55,6 +55,27 @@ def stopped_watch(lab: Lab, anna: Client, bob: Client) -> None:
     check(not entries(anna, 'stalled'), 'until share')
 
 
+def arrived_inclusion(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(fill(lab.path('album'), {'a': 1, 'b': 2, 'c': 3, 'tax/x': 4}))
+    write(top / '.p2pignore', '/tax\n')
+    anna.do('upload_file %s club' % top)
+    laptop, other = lab.client('laptop'), Path(lab.path('album-on-laptop'))
+    laptop.do('login anna "password of anna"')
+    laptop.do('download_file club album %s' % other)
+    write(other / '.p2pignore', '/tax\n!tax\n')
+    version = laptop.do('upload_file %s club --as album' % other)[0]['hash']
+    anna.do('download_file club album')
+    (other / '.p2pignore').unlink()
+    (other / 'a').unlink()
+    laptop.do('upload_file %s club --as album' % other)
+    anna.do('download_file club album')
+    anna.do('revert club album ' + version)
+    write(top / '.p2pignore', (top / '.p2pignore').read_text() + '*.xmp\n')
+    anna.do('upload_file %s club' % top)
+    check(set(contents(anna, 'album')) == {'.p2pignore', 'a', 'b', 'c'},
+          "the laptop's ! line includes nothing here, also when a revert brings it back")
+
+
 def deleted_folder(lab: Lab, anna: Client, bob: Client) -> None:
     top, revert = lose_photo(lab, anna, bob)
     shutil.rmtree(top)
@@ -114,5 +135,5 @@ def deleted_item(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 os.umask(0o022)
-run(lambda: run_parts(strays, stopped_watch, deleted_folder, deleted_subfolder, deleted_files,
-                      deleted_item))
+run(lambda: run_parts(strays, stopped_watch, arrived_inclusion, deleted_folder, deleted_subfolder,
+                      deleted_files, deleted_item))

@@ -404,20 +404,33 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     return is_ready && j->err.code == 0;
 }
 
-int versionignore_restore(struct versionjob *j, const struct item_record *r)
+/* Another computer may have written its '!' lines, so the rules must know that
+ * it is no edit. */
+static int write_patterns(struct versionjob *j, const char *path)
 {
     const struct revert_ignore *g = &j->ignore;
-    char *path = mem_printf("%s/%s/" IGNORE_FILE, r->directory, r->file_name);
+    const struct rules_replacement content = {.text = g->size > 0 ? g->patterns
+                                                                  : ""};
     const struct timespec date = {.tv_sec = (time_t)g->mtime};
-    const int rv =
-        g->data != NULL ? fd_replace_file(path, g->data, g->size, 0644) : 0;
+    int rv = rules_restore_patterns(j->db, path, content, &j->err);
 
     if (rv < 0) {
-        (void)err_set(&j->err, rv, _("cannot write %s: %s"), path,
-                      _(err_text(rv)));
-    } else if (g->data != NULL) {
-        (void)utimensat(AT_FDCWD, path, (struct timespec[]){date, date}, 0);
+        return rv;
     }
+    rv = fd_replace_file(path, g->data, g->size, 0644);
+    if (rv < 0) {
+        return err_set(&j->err, rv, _("cannot write %s: %s"), path,
+                       _(err_text(rv)));
+    }
+    (void)utimensat(AT_FDCWD, path, (struct timespec[]){date, date}, 0);
+    return 0;
+}
+
+int versionignore_restore(struct versionjob *j, const struct item_record *r)
+{
+    char *path = mem_printf("%s/%s/" IGNORE_FILE, r->directory, r->file_name);
+    const int rv = j->ignore.data != NULL ? write_patterns(j, path) : 0;
+
     free(path);
     return rv;
 }

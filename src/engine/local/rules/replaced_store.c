@@ -55,20 +55,25 @@ static char *list_former_texts(const struct rules_directory *d,
     return result;
 }
 
-/* Returns the text that a .p2pignore gets from `source`; free(). An unusable
- * file counts as empty, so that it ends no line. */
-static char *read_source(const char *source)
+static bool is_deletion(const struct rules_replacement *x)
+{
+    return x->source == NULL && x->text == NULL;
+}
+
+/* Returns the text that the .p2pignore gets; free(). An unusable file counts as
+ * empty, so that it ends no line. */
+static char *read_new_text(const struct rules_replacement *x)
 {
     char *text = NULL;
 
-    if (source == NULL) {
-        return mem_strdup(REPLACED_BY_NOTHING);
+    if (x->source == NULL) {
+        return mem_strdup(is_deletion(x) ? REPLACED_BY_NOTHING : x->text);
     }
-    (void)ignorefile_read(source, &text, NULL);
+    (void)ignorefile_read(x->source, &text, NULL);
     return text != NULL ? text : mem_strdup("");
 }
 
-/* A file from the trash leaves the item as it was. free(). */
+/* A restored file leaves the item as it was. free(). */
 static char *describe_item(const struct rules_directory *d,
                            const struct item_record *copy)
 {
@@ -82,11 +87,12 @@ static char *describe_item(const struct rules_directory *d,
  * counts as an edit. A deleted file leaves none, since that would withdraw
  * files that arrive later. The row follows its directory by the new sample. */
 static void store_last_text(const struct rules *r,
-                            const struct rules_directory *d, const char *source,
+                            const struct rules_directory *d,
+                            const struct rules_replacement *x,
                             const char *after)
 {
     struct profiledb *db = r->setup.db;
-    const char *text = source != NULL ? after : "";
+    const char *source = x->source, *text = is_deletion(x) ? "" : after;
 
     if (source != NULL && r->fd < 0) { /* a new download, still in staging */
         char *files =
@@ -108,7 +114,7 @@ void rules_replace_patterns(struct rules *r, const struct rules_replacement *x)
         r, directories_get(r, x->directory, strlen(x->directory)));
     /* A new download has nothing to do with the last patterns of its path. */
     const char *before = d->text != NULL && r->fd >= 0 ? d->text : "";
-    char *after = read_source(x->source);
+    char *after = read_new_text(x);
     char *own = d->replaced != NULL
                     ? mem_strdup(d->replaced->own_text)
                     : ignore_lines_minus(before, "", IGNORE_LINES_INCLUDING);
@@ -122,8 +128,8 @@ void rules_replace_patterns(struct rules *r, const struct rules_replacement *x)
 
     (void)rules_rows_set(&r->replaced, d->absolute,
                          keeps_lines || *foreign != '\0' ? row : NULL);
-    if (keeps_lines || *foreign != '\0' || x->source == NULL) {
-        store_last_text(r, d, x->source, after);
+    if (keeps_lines || *foreign != '\0' || is_deletion(x)) {
+        store_last_text(r, d, x, after);
     }
     if (keeps_lines) { /* they apply to a subfolder that is shared by itself */
         rules_note_folder(r->setup.db, r->top);
@@ -144,7 +150,7 @@ struct rules *rules_load_to_replace(struct profiledb *db, const char *top)
 
 /* The last text of the missing file is stored with the folder around it. */
 int rules_restore_patterns(struct profiledb *db, const char *path,
-                           const char *source, struct err *e)
+                           struct rules_replacement x, struct err *e)
 {
     char *directory, *top;
     struct rules *r;
@@ -161,10 +167,8 @@ int rules_restore_patterns(struct profiledb *db, const char *path,
     }
     r = rules_load_to_replace(db, *top != '\0' ? top : directory);
     length = strlen(r->top);
-    rules_replace_patterns(
-        r, &(struct rules_replacement){.directory = directory + length +
-                                                    (directory[length] == '/'),
-                                       .source = source});
+    x.directory = directory + length + (directory[length] == '/');
+    rules_replace_patterns(r, &x);
     rules_free(r);
     free(top);
     free(directory);

@@ -306,9 +306,10 @@ bool rules_is_nested_file(const char *path);
 struct rules *rules_load_to_replace(struct profiledb *db, const char *top);
 
 struct rules_replacement {
-    const struct item_record *copy; /* NULL: the file comes from the trash */
+    const struct item_record *copy; /* NULL: the file is restored */
     const char *directory;          /* of the .p2pignore */
-    const char *source; /* the file with its new content; NULL: it is deleted */
+    /* Its new content, as a file or as text. With neither, it is deleted. */
+    const char *source, *text;
     const char *extra_lines; /* to keep, as if the old text had them; or NULL */
 };
 
@@ -317,9 +318,10 @@ struct rules_replacement {
 void rules_replace_patterns(struct rules *r, const struct rules_replacement *x);
 
 /* The same for a file that is restored to the absolute `path`, if that names a
- * .p2pignore. Commits, and returns 0 or a negative error code. */
+ * .p2pignore. `x` needs only its content. Commits, and returns 0 or a negative
+ * error code. */
 int rules_restore_patterns(struct profiledb *db, const char *path,
-                           const char *source, struct err *e);
+                           struct rules_replacement x, struct err *e);
 
 /* Renew the samples by which those records follow a directory in `top` if the
  * user moves it. If `top` itself has moved, it gets its records. */

@@ -98,7 +98,9 @@ int trash_restore(struct profiledb *db, const struct trash_return *files,
             char *top =
                 mem_strndup(f->path, f->top_length > 0 ? f->top_length : 1);
             struct err *first = rv == 0 ? e : NULL;
-            int one = rules_restore_patterns(db, f->path, f->place, first);
+            int one = rules_restore_patterns(
+                db, f->path, (struct rules_replacement){.source = f->place},
+                first);
 
             if (one == 0) {
                 one = bring_back(db, f->place, top, f->path + f->top_length + 1,
