@@ -69,6 +69,17 @@ def sorted_out(lab: Lab, anna: Client, bob: Client) -> None:
                   'a file leaves a wildcard for a new album, as in a move to another disk')
 
 
+def deleted_twin(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b site/c site/out/d', '/site/out/*')
+    folder.expect('a b site/c', 'the first version')
+    shutil.copytree(folder.top / 'site/out', folder.top / 'copy')
+    folder.add('copy/e')
+    folder.expect('a b site/c copy/e', 'a copy of the parent')
+    folder.move('site', 'copy/site')
+    (folder.top / 'copy/d').unlink()
+    folder.expect('a b copy/site/c copy/e', 'the original is not the deleted copy, sorted out')
+
+
 def hidden_for_a_while(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[2], 'a b c draft/text draft/notes', '/draft/n*')
     folder.expect('a b c draft/text', 'the first files')
@@ -511,8 +522,8 @@ PARTS = {**{part.__name__: [part]
                          subfolder_replaced, subfolder_cleaned, second_pattern, mixed_suspect,
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
-                         arrived_and_renamed, renamed_during_scan, sorted_out, bare_copies,
-                         hidden_for_a_while)},
+                         arrived_and_renamed, renamed_during_scan, deleted_twin, sorted_out,
+                         bare_copies, hidden_for_a_while)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

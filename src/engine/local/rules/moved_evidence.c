@@ -264,7 +264,8 @@ static enum resemblance compare_private(const struct move_candidate *n,
 
     h->is_found |= own.same_inode > 0;
     if (s.has_content && !s.has_neighbours && has_left_wildcard(n, h, &own)) {
-        return IS_PUBLIC;
+        /* A file with merely the same content may be another entry. */
+        return own.same_inode > 0 ? IS_PUBLIC : RESEMBLES_NOTHING;
     }
     if (s.is_new && own.equal == 0 && has_edited_content(n, h)) {
         s.has_content = true;
