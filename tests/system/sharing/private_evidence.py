@@ -381,7 +381,7 @@ def second_pattern(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a italy/c', 'it takes the place of the first one')
     (folder.top / '.p2pignore').write_text('/2025/tax\n')
     folder.expect('a italy/c', 'the second pattern is deleted')
-    check(folder.advice('moved_private') == ['/2025/tax', '!/italy/tax'], 'status names the first')
+    check(folder.advice('moved_private') == ['!/italy/tax'], 'status names the entry')
     (folder.top / '.p2pignore').write_text('')
     folder.expect('a italy/c italy/tax', 'both are deleted')
 

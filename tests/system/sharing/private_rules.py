@@ -329,7 +329,7 @@ def renamed(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
         folder.move(old, new)
     public = 'a b c italy/d chapter/e f.jpg'
     folder.expect(public, 'only the entries that were moved themselves')
-    check(folder.advice('moved_private') == ['2024/taxes/', '!/italy/taxes'], 'both remedies')
+    check(folder.advice('moved_private') == ['!/italy/taxes'], 'the remedy names only this entry')
     restart(anna)
     folder.add('2024/taxes/y')
     folder.move('inbox', 'old')

@@ -95,20 +95,14 @@ static struct finding_words words_of(const struct rules *r, const char *path,
     return w;
 }
 
+/* Removing the pattern is no advice, since that publishes the original too. */
 static char *describe_moved(const struct finding_words *w,
                             const struct rules_match *m)
 {
     char *origin = name_escape_printable(m->origin, strlen(m->origin));
-    char *text = m->line != NULL
-                     ? mem_printf(_("%s stays private, since it may be the "
-                                    "ignored %s. To publish "
-                                    "it, remove the pattern '%s', or add the "
-                                    "line '!%s' to %s."),
-                                  w->path, origin, m->line, w->line, w->file)
-                     : mem_printf(_("%s stays private, since it may be the "
-                                    "ignored %s. To publish "
-                                    "it, add the line '!%s' to %s."),
-                                  w->path, origin, w->line, w->file);
+    char *text = mem_printf(_("%s stays private, since it may be the ignored "
+                              "%s. To publish it, add the line '!%s' to %s."),
+                            w->path, origin, w->line, w->file);
 
     free(origin);
     return text;

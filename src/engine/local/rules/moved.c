@@ -209,8 +209,7 @@ static void match_damaged(const struct moved_candidate *c)
     }
 }
 
-/* Returns whether a tie from another path holds the entry back. The advice
- * names a line only if it is this folder's, and the only one. */
+/* Returns whether a tie from another path holds the entry back. */
 static bool describe(const struct moved_candidate *c,
                      const struct private_entry *h)
 {
@@ -218,10 +217,6 @@ static bool describe(const struct moved_candidate *c,
 
     for (const struct private_tie *t = h->ties; t != NULL; t = t->next) {
         if (t->is_met && t->origin != NULL) {
-            const bool is_advised =
-                m->origin == NULL && directories_inside(c->r, t->owner) != NULL;
-
-            m->line = is_advised ? t->line : NULL;
             m->origin = t->origin;
             m->is_suspect = h->is_suspect;
         }

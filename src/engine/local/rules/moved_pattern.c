@@ -134,7 +134,6 @@ static bool set_owner(const struct owner_search *s,
     if (hit.line != NULL && !d->is_remembered) {
         s->tie->lines_sum = hit.lines_sum;
     }
-    s->tie->line = hit.line;
     return hit.line != NULL || !has_file(d);
 }
 

@@ -7,8 +7,8 @@
 #include "engine/local/rules/private_records.h"
 #include "engine/local/rules/rules_internal.h"
 
-/* Update the owner, the checksum and the line of `tie`, which belongs to `h`,
- * an entry that is at `path` now. Returns false if its patterns have ended. The
+/* Update the owner and the checksum of `tie`, which belongs to `h`, an entry
+ * that is at `path` now. Returns false if its patterns have ended. The
  * strings last as long as the rules. */
 bool moved_pattern_find(struct rules *r, const struct private_entry *h,
                         const char *path, struct private_tie *tie);

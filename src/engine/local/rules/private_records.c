@@ -455,7 +455,6 @@ struct private_entry *private_records_note(struct private_records *all,
     added.is_new = true;
     tie = private_entry_add_tie(h, &added);
     tie->lines_sum = added.lines_sum;
-    tie->line = added.line;
     tie->is_met = true;
     tie->has_ended = false;
     (void)map_put_text(all->other_names, h->name, all);

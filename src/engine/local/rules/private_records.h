@@ -34,7 +34,6 @@ struct private_tie {
     uint64_t lines_sum; /* as in struct ignore_hit; 0 if unknown */
 
     /* Not stored. */
-    const char *line;    /* one of the patterns; or NULL */
     bool is_met, is_new; /* this walk has confirmed it, or added it */
     bool has_ended;
 };

@@ -25,9 +25,7 @@ struct rules_match {
      * path that it matched. */
     const struct rules_directory *by;
     size_t length;
-    /* With `is_moved`: where it was hidden ("" if unknown), and by which line
-     * if that is known. */
-    const char *origin, *line;
+    const char *origin;  /* with `is_moved`: where it was hidden, or "" */
     bool is_suspect;     /* as in struct private_entry */
     bool is_unpublished; /* instead, it resembles an unpublished file */
     /* Set if it would not be private on the computer that a .p2pignore came
