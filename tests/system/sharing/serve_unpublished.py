@@ -145,6 +145,16 @@ def copied(lab: Lab, anna: Client, bob: Client) -> None:
     check('staff--pay' not in listed(anna), 'the original stays private')
 
 
+def copied_while_hidden(lab: Lab, anna: Client, bob: Client) -> None:
+    top = serve(lab, anna)
+    anna.do('unpublish club office--pay')
+    anna.do('serve %s club' % top)
+    (top / 'office').rename(top / '.office')
+    check(not has_pay(top, anna), 'its parent is hidden')
+    shutil.copytree(top / '.office', top / 'copy', copy_function=shutil.copy)
+    check(not has_pay(top, anna) and 'copy--rota' in listed(anna), 'and is copied back')
+
+
 def copied_into_folder(lab: Lab, anna: Client, bob: Client) -> None:
     top, folder = serve(lab, anna), Path(lab.path('folder'))
     anna.do('unpublish club office--pay')
@@ -279,6 +289,7 @@ def own_withdrawal(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS = {part.__name__: part for part in (
-    namesakes, copied, copied_into_folder, renamed, leaves, parent_replaced, among_others, by_admin,
-    moved_while_off, copied_while_off, changed_offline, own_withdrawal, stays, never_sampled)}
+    namesakes, copied, copied_while_hidden, copied_into_folder, renamed, leaves, parent_replaced,
+    among_others, by_admin, moved_while_off, copied_while_off, changed_offline, own_withdrawal,
+    stays, never_sampled)}
 run(lambda: run_parts(*(PARTS[name] for name in sys.argv[1:] or PARTS)))

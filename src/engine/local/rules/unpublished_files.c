@@ -59,6 +59,20 @@ static void take_first_sample(const struct rules *r,
     fd_close(dir);
 }
 
+/* Returns the entry as it was before it left `directory`, or NULL. */
+static const struct private_entry *
+find_departed(const struct private_records *all, const char *directory,
+              const char *name)
+{
+    const struct private_entry *h = map_get_text(all->names, name);
+
+    while (h != NULL && !(h->record->has_departed &&
+                          strcmp(h->record->path, directory) == 0)) {
+        h = h->next_namesake;
+    }
+    return h;
+}
+
 /* A missing file is sought until its served directory has been read as a whole.
  */
 static void add_listed(const struct rules *r, struct unpublished_file *f)
@@ -70,9 +84,16 @@ static void add_listed(const struct rules *r, struct unpublished_file *f)
     struct stat status;
 
     if (!f->is_missing || is_served(r) || may_exist(f->path, &status)) {
+        struct private_records *all = r->unpublished->records;
+        const struct private_entry *last =
+            f->is_missing ? find_departed(all, directory, h.name) : NULL;
         struct private_entry *added =
-            private_records_add(r->unpublished->records, directory, &h);
+            private_records_add(all, directory, last != NULL ? last : &h);
 
+        /* It departs again, and its samples then replace the stored ones. */
+        if (last != NULL && added->record->key == NULL) {
+            private_record_copy_samples(added->record, last->record);
+        }
         if (buf_length(&added->sample.files) == 0) {
             take_first_sample(r, f, added);
         }
