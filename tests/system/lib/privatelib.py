@@ -261,6 +261,11 @@ class RandomFolder(Folder):
         entry = self.choose(self.parents_of_private())
         prefix = '.' if self.random.random() < 0.1 else ''
         self.has_hidden_move |= bool(prefix)
+        if prefix and not self.opens_hidden:  # it leaves the scans' sight, as in move_out()
+            for below in entry.walk():
+                if below.holds and not self.is_out_of_sight(below):
+                    self.evidence.setdefault(
+                        below, self.scanned_below(below) | self.published_beside(below))
         self.move_entry(entry, entry.parent, prefix + self.fresh_name(True))
 
     def rename_namesakes_parent(self) -> None:

@@ -281,6 +281,10 @@ class Play:
             return
         entry = folder.choose([one for one in folder.files() if one.is_due()])
         self.do('unpublish %s %s' % (self.group, entry.path().replace('/', '--')))
+        for twin in folder.files():  # no scan has seen it, so it looks like a later copy
+            is_twin = (twin.name, twin.content) == (entry.name, entry.content)
+            if is_twin and folder.is_out_of_sight(twin):
+                twin.suspicions.add(UNPUBLISHED)
         folder.hold(entry, UNPUBLISHED)
         folder.private_names.append((entry.name, False))
         folder.create(folder.root)
