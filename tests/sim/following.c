@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/local_copies/local_copies.h"
 #include "msgq/status.h"
@@ -109,11 +110,24 @@ static void trace_entries(const struct rows *list)
     }
 }
 
-/* No command explains a missing seeder or consent. */
+static bool is_paused(void)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(sim_core()->index, SIM_ITEM, row);
+    } while (row != NULL && !(row->role == INDEX_MAIN && row->is_paused));
+    return row != NULL;
+}
+
+/* No command explains a missing seeder or consent, but a paused copy may lack
+ * consent too. */
 static bool may_be_stopped(const struct row_status *entry)
 {
-    return world->has_stopped_clock && !text_equal(entry->cause, "no_holder") &&
-           !text_equal(entry->cause, "hidden");
+    if (text_equal(entry->cause, "hidden")) {
+        return world->has_stopped_clock && is_paused();
+    }
+    return world->has_stopped_clock && !text_equal(entry->cause, "no_holder");
 }
 
 static bool is_any_visible(void)
