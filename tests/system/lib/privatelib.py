@@ -178,7 +178,8 @@ class Folder:
             owner.lines = []
         owner.has_ignore_file = path.exists()
         for pattern in owner.patterns:
-            pattern.was_replaced |= pattern.line not in owner.lines
+            # An update may also remove a file that the author has deleted already.
+            pattern.was_replaced |= pattern.line not in owner.lines or not path.exists()
             if pattern.line in owner.lines:
                 pattern.exceptions = [one for one in pattern.exceptions
                                       if '!' + one.line in owner.lines]
