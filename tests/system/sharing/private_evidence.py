@@ -80,6 +80,22 @@ def deleted_twin(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a b copy/site/c copy/e', 'the original is not the deleted copy, sorted out')
 
 
+def subfolder_through_link(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b trip/c trip/day/d inbox/e', '/inbox/*')
+    folder.expect('a b trip/c trip/day/d', 'the first version')
+    anna.do('upload_file %s/trip club --watch' % folder.top)
+    shutil.copytree(folder.top / 'inbox', folder.top / 'trip/day/copy')
+    folder.add('trip/day/new')
+    folder.expect('a b trip/c trip/day/d trip/day/new', 'a copy of the parent')
+    wait_for(lambda: 'day/new' in contents(anna, 'trip'), 'the watch to see the copy')
+    moved = folder.top.rename(lab.path('moved'))
+    folder.top.symlink_to(moved)
+    anna.do('upload_file %s club --as top --replace' % moved)
+    folder.add('trip/later')
+    wait_for(lambda: 'later' in contents(anna, 'trip'), 'a later file')
+    check('day/copy/e' not in contents(anna, 'trip'), 'the watch still holds the copy back')
+
+
 def hidden_for_a_while(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[2], 'a b c draft/text draft/notes', '/draft/n*')
     folder.expect('a b c draft/text', 'the first files')
@@ -523,7 +539,7 @@ PARTS = {**{part.__name__: [part]
                          inside_suspect, behind_link, owner_pruned, owner_moved, owner_copied,
                          owner_returned, owner_emptied, cleaned_and_renamed,
                          arrived_and_renamed, renamed_during_scan, deleted_twin, sorted_out,
-                         bare_copies, hidden_for_a_while)},
+                         bare_copies, subfolder_through_link, hidden_for_a_while)},
          **{part.__name__: [partial(part, mode) for mode in MODES]
             for part in (cleaned, copied, stripped, emptied, unused_pattern, returned,
                          second_wildcard, deleted_second)}}

@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
@@ -113,18 +114,25 @@ static void move_records(const struct folder_move *m, const struct map *records)
     }
 }
 
-static bool has_left(struct profiledb *db, const char *from, const char *top)
+static bool leads_to(const char *from, const char *top)
 {
     char *real = realpath(from, NULL);
-    const bool is_vacant = real == NULL || strcmp(real, top) == 0 ||
-                           lastignore_is_reused(db, from);
+    const bool leads = text_equal(real, top);
 
     free(real);
+    return leads;
+}
+
+static bool has_left(struct profiledb *db, const char *from, const char *top)
+{
+    const bool is_vacant = access(from, F_OK) < 0 || leads_to(from, top) ||
+                           lastignore_is_reused(db, from);
+
     return is_vacant && !lastignore_is_unrelated(db, from, top);
 }
 
 /* The old path may only be on a disk that is unplugged, so it keeps its rows
- * for other groups. */
+ * for other groups. A subfolder may also be shared through a link there. */
 static int move_rows(struct profiledb *db, const char *group, const char *from,
                      const char *top)
 {
@@ -132,7 +140,8 @@ static int move_rows(struct profiledb *db, const char *group, const char *from,
                             .has_left = has_left(db, from, top)};
     int rv = private_records_load(db, NULL, &m.all);
 
-    m.rows.is_copy = !m.has_left || oldlines_has_other_group(db, group, from);
+    m.rows.is_copy = !m.has_left || leads_to(from, top) ||
+                     oldlines_has_other_group(db, group, from);
     if (rv == 0) {
         m.batch = profiledb_batch_new();
         move_records(&m, m.all->present);
