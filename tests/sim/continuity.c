@@ -58,6 +58,21 @@ static bool is_left_out(const struct apply_task *t, size_t file)
             keeping_is_stray(t, t->new->manifest->files[file].true_path));
 }
 
+/* A file that the user has deleted may stay so, and keeps no directory. */
+static bool keeps_parents(const struct apply_task *t, const char *top,
+                          size_t file)
+{
+    const char *inside = t->new->manifest->files[file].true_path;
+    char *path = mem_join(top, inside != NULL ? inside : "");
+    const bool was_deleted = t->old->manifest->is_directory && inside != NULL &&
+                             choice_find(t->old->manifest, inside,
+                                         strlen(inside), &(size_t){0}) > 0 &&
+                             lstat(path, &(struct stat){0}) < 0;
+
+    free(path);
+    return choice_has(t->new->chosen, file) && !was_deleted;
+}
+
 /* Files that `t` will not have are left out, unless it is NULL. */
 static struct map *list_version(const struct manifest *m, const char *top,
                                 const struct apply_task *t)
@@ -70,7 +85,7 @@ static struct map *list_version(const struct manifest *m, const char *top,
         }
         add_path(all, top, m->is_directory ? m->files[i].true_path : NULL,
                  (struct path_kind){.type = S_IFREG},
-                 t == NULL || choice_has(t->new->chosen, i));
+                 t == NULL || keeps_parents(t, top, i));
     }
     for (size_t i = 0; i < m->extra_count; i++) {
         const char *target = m->extras[i].true_target;
