@@ -36,7 +36,7 @@ replay() {
 replay 1 31
 trace other --story "$story" seed-31 1000
 ! cmp -s "$work/seed" "$work/other" || fail "another schedule changes nothing"
-replay --all 1 23
+replay --all 1 24
 replay --keep 1 31
 replay --months --all 1 5
 replay --lab 1 31

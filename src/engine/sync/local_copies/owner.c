@@ -158,8 +158,8 @@ void local_copies_open(struct core *c)
     all->turn = timer_new(c->loop, step_active_end_turns, all);
     all->locks = step_lock_new_table(c);
     item_queues_open(&all->items, timer_new(c->loop, item_loop_run, all));
-    all->targets =
-        (struct destinations){c, map_new(), &all->items, schedule_review};
+    all->targets = (struct destinations){c, map_new(), &all->items,
+                                         request_queue_review_held};
     c->local_copies = all;
     c->on_listed = on_listed;
     c->fill_update = local_copies_fill_update;

@@ -12,7 +12,6 @@
 #include "engine/sync/local_copies/request_attempt.h"
 #include "engine/sync/local_copies/request_queue.h"
 #include "engine/sync/local_copies/request_store.h"
-#include "engine/sync/local_copies/schedule.h"
 #include "engine/sync/obstacle/obstacle.h"
 #include "msgq/event.h"
 #include "net/loop.h"
@@ -44,7 +43,7 @@ void local_copies_retry(struct core *c)
            NULL) {
         t->looked_ms = -1;
     }
-    schedule_review(c);
+    request_queue_review_held(c);
 }
 
 static void end(struct open_request *o, int code, const char *why)

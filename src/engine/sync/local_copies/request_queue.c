@@ -151,6 +151,16 @@ void request_queue_make_ready(struct open_request *o)
     mem_set_string(&o->wait.detail, NULL);
 }
 
+void request_queue_review_held(struct core *c)
+{
+    struct local_copies *all = c->local_copies;
+
+    if (all != NULL && !TAILQ_EMPTY(&all->lists[REQUESTS_HELD])) {
+        all->review_ms = loop_now_ms(c->loop);
+        item_queues_run_soon(&all->items);
+    }
+}
+
 void request_queue_answer_rule(struct open_request *o,
                                struct request_result result)
 {

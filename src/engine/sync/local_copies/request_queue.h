@@ -202,6 +202,9 @@ void request_queue_move(struct open_request *o, enum request_list list);
 /* Moves `o` to REQUESTS_SMALL or REQUESTS_LARGE, and clears its cause. */
 void request_queue_make_ready(struct open_request *o);
 
+/* Has the held downloads examined again soon, instead of after their delay. */
+void request_queue_review_held(struct core *c);
+
 /* Puts the attempt of `o`, if it has one, into the queue of its item. */
 void request_queue_enter_item(struct open_request *o);
 

@@ -218,16 +218,6 @@ static void review_held(struct local_copies *all)
     map_free(asked, NULL);
 }
 
-void schedule_review(struct core *c)
-{
-    struct local_copies *all = c->local_copies;
-
-    if (all != NULL && !TAILQ_EMPTY(&all->lists[REQUESTS_HELD])) {
-        all->review_ms = loop_now_ms(c->loop);
-        item_queues_run_soon(&all->items);
-    }
-}
-
 /* ---- The window --------------------------------------------------------- */
 
 static enum request_list window_of(const struct open_request *o)

@@ -8,7 +8,6 @@
 #ifndef P2P_ENGINE_SCHEDULE_H
 #define P2P_ENGINE_SCHEDULE_H
 
-struct core;
 struct local_copies;
 
 enum {
@@ -32,9 +31,6 @@ enum {
 
 /* Starts the ready downloads that fit into their windows. */
 void schedule_fill(struct local_copies *all);
-
-/* Has the held downloads examined again soon, instead of after their delay. */
-void schedule_review(struct core *c);
 
 /* The callback of the timer `tick`. It wakes the requests that wait for it,
  * looks for stalls, resizes the authors' windows and posts notices. If no
