@@ -115,7 +115,7 @@ def no_rule(lab: Lab) -> None:
           'who continues it himself gets no such advice')
 
 
-def no_copy(lab: Lab) -> None:
+def no_copy(lab: Lab, is_kept_listed: bool = False) -> None:
     """Ben's rule names the album, but has selected nothing of it so far."""
     ann = lab.member('ann', 'family')
     ben, cat = (lab.member(name, 'family', ann) for name in ('ben', 'cat'))
@@ -126,6 +126,9 @@ def no_copy(lab: Lab) -> None:
     wait_for(lambda: tree(hers) == tree(album), 'the album')
     ann.do('replace_account ann2')
     wait_for(lambda: 'ann2 removed ann' in cat.log(), 'the news')
+    if is_kept_listed:
+        wait_for(lambda: [f for f in cat.do('list_files family') if f['publisher'] != 'ann'],
+                 'a holder to sign it')
     cat.do('upload_file %s family --watch' % fill(hers, {'added': 30}))
     check(wait_problem(ben, 'behind')['cause'] == 'unlisted', 'his rule has a problem')
     check(not problems(cat), 'hers has none')
@@ -167,7 +170,7 @@ def main() -> None:
     for source in 'original', 'download', 'disk':
         with Lab() as lab:
             continue_from(lab, source)
-    for story in agree, no_rule, no_copy, plain_name:
+    for story in agree, no_rule, no_copy, lambda lab: no_copy(lab, True), plain_name:
         with Lab() as lab:
             story(lab)
 

@@ -343,6 +343,12 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
             (f->check >= CATALOG_SIGNED && f->publisher == NULL))) {
         f = catalog_next_named(f);
     }
+    /* A holder may keep the last version listed. Without a copy, no other entry
+     * tells of its continuation. */
+    if (f != NULL && continuation_hides(c, r->terms.group, f) &&
+        lacks_item(r)) {
+        f = NULL;
+    }
     if (f != NULL || !filelist_is_current(c->files, r->terms.group) ||
         is_told(list, r->terms.group, r->terms.name)) {
         return;
